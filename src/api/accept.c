@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "context/files.h"
@@ -383,6 +384,7 @@ static sl_rc choose_alias(struct accepting *a, struct sl_err *err)
 
     if (said != NULL) {
         SL_TRY(sl_alias_check(sl_view_of(said), _("production"), err));
+        SL_TRY(sl_windows_check_name(sl_os_of(a->sl), sl_view_of(said), err));
         if (sl_home_knows(a->home, said))
             return sl_fail(err, SL_E_REFUSED,
                            _("this key folder already has another production called '%s'\n"

@@ -10,6 +10,7 @@
 #include "base/base64.h"
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/files.h"
 #include "context/production.h"
 #include "crypto/verification_code.h"
@@ -433,6 +434,7 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
         return sl_fail(err, SL_E_MISSING,
                        _("this file has a journal entry's signature without its content, so there "
                          "is nothing to save"));
+    SL_TRY(sl_windows_check_private(sl_os_of(sl), body_out, err));
     return sl_file_write(
         sl, body_out, (struct sl_view){ salted->at + SL_SALT_BYTES, salted->len - SL_SALT_BYTES },
         err);

@@ -9,6 +9,7 @@
 
 #include "api/age_keys.h"
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
 #include "home/passphrase.h"
@@ -290,6 +291,7 @@ sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *
     if (piece.at == NULL || made.at == NULL)
         return sl_fail_memory(err);
     SL_TRY(judge_stdin(job->in, job->identity_files, job->identity_file_count, &job->from, err));
+    SL_TRY(sl_windows_check_private(sl_os_of(sl), job->out, err));
     SL_TRY(plan_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_in_open(sl, job->in, &in, err));
     SL_TRY(sl_out_apart(&out, &in, err));

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/stream.h"
 #include "crypto/derive.h"
 
@@ -97,6 +98,7 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
     if (job->piece_bytes == 0 || job->piece == 0 || job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"),
                        "--size BYTES --piece N --out FILE");
+    SL_TRY(sl_windows_check_private(sl_os_of(sl), job->out, err));
     SL_TRY(sl_out_plan(sl, job->out, false, &out, err));
     SL_TRY(sl_look_open(sl, &look, &p.look, err));
     p.block = calloc(1, BLOCK_BYTES);

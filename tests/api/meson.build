@@ -2,7 +2,7 @@
 unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send', 'keepers_tried',
   'plugged', 'holdings', 'in_queue', 'quiet', 'statement', 'in_sleep', 'scrub', 'tell_page']
 main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'in_clear', 'out_files',
-  'out_subsets', 'out_salvage', 'keeper_conflicts', 'record', 'heirs', 'in_unplug']
+  'out_subsets', 'out_salvage', 'keeper_conflicts', 'record', 'heirs', 'in_unplug', 'windows']
 asan_tests = ['in_bad', 'in_hidden', 'in_reports', 'in_twice', 'in_part', 'in_room', 'in_on_card',
   'out_short', 'out_strange', 'out_earlier', 'out_flood', 'in_small', 'out_keys', 'out_named',
   'look', 'junk_votes', 'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer',
@@ -15,10 +15,10 @@ long_tests = ['repair', 'repair_worlds',
   'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'out_memory', 'homes',
   'in_many', 'in_again_many', 'in_hunt_lanes', 'later_lockers']
 fault_tests = ['in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
-  'in_again_faults', 'seized_kill', 'in_unplug_hunt']
+  'in_again_faults', 'seized_kill', 'in_unplug_hunt', 'windows_cuts']
 unfilled = ['repair', 'repair_worlds',
   'in_clips', 'in_last', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes',
   'in_kill', 'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill',
   'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
   'homes', 'people', 'one_key', 'later_lockers', 'out_salvage', 'seized_kill',
-  'in_unplug', 'in_unplug_hunt']
+  'in_unplug', 'in_unplug_hunt', 'windows', 'windows_cuts']

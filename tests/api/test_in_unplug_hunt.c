@@ -71,6 +71,15 @@ static void begin_life(void)
     desk.user.stops_at = draw(8) == 0 ? 1 + draw(14) : 0;
     desk.m.trouble = trouble;
     trouble_at = draw(2 + life) == 0 ? 1 + draw(1500) : 0;
+    if (!desk.windows)
+        return;
+    machine_boot(&desk.m, draw(2) == 0);
+    windows.file_calls = 0;
+    windows.scanner_at = draw(3) == 0 ? 1 + draw(100) : 0;
+    if (life == 0 && draw(3) == 0) { /* SAFE-26: the guided offload continues a plain one */
+        CHECK(world_offload(&desk.w, &desk.m.os, "A001", &desk.v) != SL_OK);
+        machine_boot(&desk.m, true);
+    }
 }
 
 /* A verdict names each keeper that does not count. */
@@ -93,6 +102,7 @@ static void lose_device(unsigned device)
 
 static bool survives(void)
 {
+    windows.scanner_at = 0;
     desk.m.trouble = NULL;
     desk_plug_all();
     machine_boot(&desk.m, true);
@@ -106,7 +116,8 @@ static bool survives(void)
         if (!desk.m.disks[k].away)
             lose_device(desk.user.device[k]);
     }
-    for (unsigned roll = 1; roll <= life + 1; roll++) { /* each fresh start is a roll */
+    for (unsigned roll = 1; roll <= life + (desk.windows ? 2 : 1);
+         roll++) { /* each fresh start is a roll */
         char what[32];
         (void)snprintf(what, sizeof what, roll == 1 ? "camera/A001" : "camera/A001~%u", roll);
         if (desk_restores(what))
@@ -161,10 +172,17 @@ static void safe__is_never_said_wrongly(void)
     CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
 }
 
+static void safe__is_never_said_wrongly_on_windows(void)
+{
+    desk.windows = true;
+    safe__is_never_said_wrongly();
+    CHECK_EQ(windows.self_blocked, 0);
+}
+
 int main(void)
 {
-    static const struct check_case cases[] = { CASE(desk_found),
-                                               CASE(safe__is_never_said_wrongly) };
+    static const struct check_case cases[] = { CASE(desk_found), CASE(safe__is_never_said_wrongly),
+                                               CASE(safe__is_never_said_wrongly_on_windows) };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 
     desk_end();

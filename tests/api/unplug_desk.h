@@ -10,6 +10,7 @@
 #include "api/hunt_card.h"
 #include "fake/machine.h"
 #include "fake/plain_secrets.h"
+#include "fake/windows.h"
 
 #define KEEPERS 4u
 #define NEED    2u
@@ -42,6 +43,7 @@ static struct desk {
     unsigned asked, asked_for[STEPS], asked_again;
     uint64_t read_back[CARD + 1]; /* bytes read since the disk last returned */
     bool was_busy;                /* something was open on a disk that the user had to eject */
+    bool windows;                 /* Windows takes the place of the browser */
 } desk;
 
 /* ---- the machine ---- */
@@ -84,14 +86,16 @@ static inline ssize_t desk_count_read(struct machine *m, const struct machine_fi
     return -1;
 }
 
-/* Makes the machine behave like a browser, or like Linux. */
+/* Makes the machine behave like a browser (or Windows), or like Linux. */
 static inline void desk_system(bool browser)
 {
     desk.m.os.forget = browser ? desk_no_forget : machine_forget;
+    if (desk.windows)
+        windows_boot(&desk.m, browser);
     desk.m.os.volumes = browser ? desk_no_volumes : machine_volumes;
     for (unsigned i = 0; i <= CARD; i++) {
         struct disk *d = &desk.m.disks[i];
-        d->sticky = d->hollow = browser;
+        d->sticky = d->hollow = browser && !desk.windows;
         (void)snprintf(d->device, sizeof d->device, "sd%c", 'a' + (char)desk.user.device[i]);
         if (browser)
             d->device[0] = '\0';
@@ -287,6 +291,7 @@ static inline void desk_found(void)
 
     machine_start(&desk.m, 52);
     desk.m.os.write = desk_write;
+    windows_boot(&desk.m, desk.windows);
     for (unsigned i = 0; i < DISKS; i++)
         (void)machine_disk(&desk.m, PATHS[i], PATHS[i]);
     desk.w = (struct world){ .keepers = KEEPERS, .need = NEED };
@@ -316,6 +321,7 @@ static inline void desk_reset(void)
     };
     desk.user = (struct user){ .device = { 0, 1, 2, 3, 4 } };
     desk.was_busy = false;
+    windows = (struct windows){ .self_blocked = windows.self_blocked };
     desk.m.jump_ns = 0;
     desk.m.trouble = NULL;
     desk.m.os.space = machine_space;

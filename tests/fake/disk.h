@@ -13,6 +13,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
 #include "fake/os_fault.h"
@@ -46,6 +47,8 @@ struct disk_node { /* number 0 is the disk's own folder */
     struct disk_bytes *seen, *medium, *kept;
     struct disk_names names, kept_names;
     unsigned locks;
+    unsigned renames; /* this and the next: see windows.h */
+    bool deleted;
 };
 
 struct disk {
@@ -143,6 +146,8 @@ static inline void disk_bytes_flip(struct disk_bytes **b, size_t at)
 
 /* ---- names ---- */
 
+static bool disk_ignores_case; /* of ASCII letters, on every disk */
+
 static inline void disk_names_copy(struct disk_names *to, const struct disk_names *from)
 {
     if (to->room < from->count) {
@@ -160,7 +165,7 @@ static inline void disk_names_copy(struct disk_names *to, const struct disk_name
 static inline struct disk_name *disk_find(const struct disk_node *folder, const char *name)
 {
     for (unsigned i = 0; i < folder->names.count; i++)
-        if (strcmp(folder->names.at[i].text, name) == 0)
+        if ((disk_ignores_case ? strcasecmp : strcmp)(folder->names.at[i].text, name) == 0)
             return &folder->names.at[i];
     return NULL;
 }
@@ -313,7 +318,7 @@ static inline void disk_cut(struct disk *d, uint64_t luck)
     for (unsigned i = 0; i < d->count; i++) {
         struct disk_node *n = &d->nodes[i];
         n->locks = 0;
-        n->dirty = false;
+        n->dirty = n->deleted = false;
         if (n->folder && (d->hollow || (luck >> (i % 64) & 1) == 0))
             disk_names_copy(&n->names, &n->kept_names);
         if (n->folder) {

@@ -26,4 +26,5 @@ sources = files(
   'user_paths.c',
   'utf8.c',
   'verdict_line.c',
+  'windows_paths.c',
 )

@@ -7,6 +7,12 @@
 
 #include "base/message.h"
 #include "text/text.h"
+#include "text/upper_case.h"
+
+uint32_t sl_upper_case(uint32_t point)
+{
+    return (uint32_t)utf8proc_toupper((utf8proc_int32_t)point);
+}
 
 sl_rc sl_text_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err)
 {

@@ -129,6 +129,7 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
 void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
 {
     struct sl_facts f = { .source = source_of(roll),
+                          .proves_nothing = c->in->os->proves_nothing,
                           .need = need_of(c),
                           .unbuilt_packs = ret->unbuilt,
                           .lost_entries = ret->lost };

@@ -244,6 +244,16 @@ static sl_rc run(struct care *c, struct sl_err *err)
                        _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
                          "  run the command again when more keepers are reachable"),
                        sl_packs_of(f->unbuilt, f->lost).text);
+    if (f->weak > 0 && c->in->os->proves_nothing) { /* no other run here would do better */
+        char text[600];
+        (void)snprintf(
+            text, sizeof text,
+            _("Windows may have read the data of keeper '%s' from its cache, so the copy on its "
+              "disk is not proved: to prove it, run 'safelight check' on Linux"),
+            c->in->vault->keepers[c->fill_place].alias);
+        c->in->voice->say(c->in->voice->who, SL_SAY_WARNING, text);
+        return SL_OK;
+    }
     if (f->weak > 0)
         return sl_fail(err, SL_E_UNSAFE,
                        _("everything was sent, but Safelight cannot confirm that it is on a disk, "

@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "base/user_paths.h"
+#include "base/windows_paths.h"
 #include "context/stream.h"
 #include "crypto/armor.h"
 #include "crypto/verification_code.h"
@@ -226,12 +227,15 @@ sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *re
     return check_alias(sl_view_of(ret->alias), ret->path, err);
 }
 
-sl_rc sl_card_file_beside(const struct sl_card_file *c, const char *folder, const char *ending,
-                          char *ret, size_t room, struct sl_err *err)
+sl_rc sl_card_file_beside(struct sl *sl, const struct sl_card_file *c, const char *folder,
+                          const char *ending, char *ret, size_t room, struct sl_err *err)
 {
     const char *slash = strrchr(c->path, '/');
     const char *base = slash != NULL ? slash + 1 : c->path;
-    const char *name = c->ignore_file_name ? c->alias : base;
+    char alias[SL_NAME_MAX + 1];
+
+    (void)sl_windows_escape(sl->os, c->alias, alias); /* the caller shows the path */
+    const char *name = c->ignore_file_name ? alias : base;
     size_t stem = strlen(name), cut = strlen(".card");
     int len = 0;
 

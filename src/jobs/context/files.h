@@ -53,8 +53,8 @@ sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *re
                         struct sl_err *err);
 /* Builds `path` with another extension, so that "x/ana.card" becomes "x/ana.invite". If `folder` is
  * given, the result is in that folder. */
-sl_rc sl_card_file_beside(const struct sl_card_file *c, const char *folder, const char *ending,
-                          char *ret, size_t room, struct sl_err *err);
+sl_rc sl_card_file_beside(struct sl *sl, const struct sl_card_file *c, const char *folder,
+                          const char *ending, char *ret, size_t room, struct sl_err *err);
 
 /* Encrypts a secret to one recipient, as an armoured age file. This function initialises *ret, and
  * the caller clears it. */

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 
 #define WAIT_MS    200u  /* how late an interruption is noticed at a silent pipe */
 #define PIPE_PIECE 4096u /* POSIX: a pipe that is ready takes so many bytes without waiting */
@@ -158,6 +159,7 @@ sl_rc sl_out_plan(const struct sl *sl, const char *path, bool force, struct sl_o
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(err, SL_E_USAGE, _("the output path must be 1 to %u bytes long"),
                        SL_PATH_MAX);
+    SL_TRY(sl_windows_check_path(sl->os, path, err));
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
     (void)snprintf(ret->part, sizeof ret->part, "%s.part", path);
     SL_TRY(look(sl->os, ret, &found, &st, err));

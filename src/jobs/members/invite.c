@@ -451,7 +451,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     if (job->out != NULL)
         (void)snprintf(ret->out, sizeof ret->out, "%s", job->out);
     else
-        SL_TRY(sl_card_file_beside(&i.card, NULL, ".invite", ret->out, sizeof ret->out, err));
+        SL_TRY(sl_card_file_beside(sl, &i.card, NULL, ".invite", ret->out, sizeof ret->out, err));
     SL_TRY(sl_begun_place(b, ret->out, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &i.open, err));
 

@@ -245,6 +245,10 @@ static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     ret->proved = proof.proved;
     ret->missing = proof.missing;
     ret->keepers = proof.proved + proof.missing;
+    if (l->ready && sl_os_of(sl)->proves_nothing)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("Windows may have read the locker's encrypted key from its cache: eject each "
+                  "keeper's disk before you unplug it"));
     return l->ready ? SL_OK : sl_later_unproved(o->vault, locker, err);
 }
 

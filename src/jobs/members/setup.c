@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/append_rights.h"
 #include "context/credentials.h"
 #include "format/control_bodies.h"
@@ -312,6 +313,7 @@ static sl_rc look_back(struct founding *f, bool *known, struct sl_err *err)
     char path[SL_PATH_MAX];
 
     SL_TRY(sl_vault_home_path(&f->job->at, path, sizeof path, err));
+    SL_TRY(sl_windows_check_private(sl_os_of(f->sl), path, err));
     if (sl_home_open(sl_os_of(f->sl), path, false, &home, NULL) != SL_OK)
         return SL_OK;
     f->before = sl_begun_any(home, alias);
@@ -373,6 +375,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
         return sl_fail(err, SL_E_USAGE, _("a production needs 1 to %u lockers"), SL_LOCKERS_MAX);
     SL_TRY(check_stdin(job, err));
     SL_TRY(sl_alias_check(sl_view_of(job->at.production), _("production"), err));
+    SL_TRY(sl_windows_check_name(sl_os_of(sl), sl_view_of(job->at.production), err));
     for (size_t i = 0; i < job->locker_count; i++)
         SL_TRY(sl_alias_check(sl_view_of(job->lockers[i]), _("locker"), err));
 

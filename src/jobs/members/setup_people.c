@@ -146,7 +146,7 @@ static sl_rc check_out(const struct founding *f, const struct sl_card_file *c, s
 {
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_card_file_beside(c, f->job->invitations, ".invite", path, sizeof path, err));
+    SL_TRY(sl_card_file_beside(f->sl, c, f->job->invitations, ".invite", path, sizeof path, err));
     sl_rc rc = sl_file_must_be_new(f->sl, path, err);
     return rc == SL_E_USAGE && f->before ? SL_OK : rc;
 }
@@ -155,7 +155,7 @@ static sl_rc clear_way(const struct founding *f, const struct sl_card_file *c, s
 {
     char path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_card_file_beside(c, f->job->invitations, ".invite", path, sizeof path, err));
+    SL_TRY(sl_card_file_beside(f->sl, c, f->job->invitations, ".invite", path, sizeof path, err));
     SL_TRY(sl_begun_drop_paper(&f->begun, path, err));
     return sl_file_must_be_new(f->sl, path, err);
 }
@@ -276,8 +276,8 @@ static sl_rc invite_one(struct founding *f, const struct sl_card_file *to, struc
 {
     struct sl_init_invited *made = &done->invitations[done->invited];
 
-    SL_TRY(
-        sl_card_file_beside(to, f->job->invitations, ".invite", made->out, sizeof made->out, err));
+    SL_TRY(sl_card_file_beside(f->sl, to, f->job->invitations, ".invite", made->out,
+                               sizeof made->out, err));
     in->begun = &f->begun;
     in->vault = f->vault;
     in->founding = sl_buf_view(&f->salted);

@@ -60,7 +60,8 @@ static sl_rc show_one(struct founding *f, const struct sl_card_file *c, bool tru
 {
     struct sl_init_invited *i = &done->invitations[done->invited];
 
-    SL_TRY(sl_card_file_beside(c, f->job->invitations, ".invite", i->out, sizeof i->out, err));
+    SL_TRY(
+        sl_card_file_beside(f->sl, c, f->job->invitations, ".invite", i->out, sizeof i->out, err));
     if (!sl_begun_wrote(&f->begun, i->out, i->words))
         return SL_OK;
     if (f->begun.ended)

@@ -48,6 +48,7 @@ static void tell_keepers(const struct offload *o, struct sl_facts *f)
     f->speaker = SL_SPEAKER_HAD_CARD;
     f->kit = o->in->kit;
     f->guided = o->unplug != NULL;
+    f->proves_nothing = o->os->proves_nothing;
     f->need = v->need;
     for (size_t i = 0; i < o->seat_count; i++)
         f->keepers[f->keeper_count++] = standing_of(o, &o->seats[i]);
@@ -156,7 +157,7 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
     ssize_t count =
         all != NULL ? o->os->volumes(o->os->self, sl_card_fd(o->card), all, SL_OS_VOLUMES_MAX) : -1;
 
-    if (count < 0 && o->unplug == NULL) /* PAGE-8: otherwise the user was asked */
+    if (count < 0 && !sl_unplug_applies(o)) /* PAGE-8: otherwise the user is asked */
         sl_facts_tell(
             f, SL_WHY_VOLUMES,
             _("cannot check whether the card has more partitions: is it still inserted?"));
@@ -165,7 +166,12 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
         const struct sl_offload_mate *mate = find_mate(o, v->name);
         if (v->mine || v->reserved || v->bytes < SL_CARD_ASTRAY_LEAST)
             continue;
-        if (mate == NULL)
+        if (o->os->proves_nothing) /* SAFE-27 */
+            sl_facts_tell(f, SL_WHY_VOLUMES,
+                          _("the card has another partition (%s), which formatting would erase: "
+                            "offload all partitions in one run, on Linux"),
+                          sl_amount_of(v->bytes).text);
+        else if (mate == NULL)
             sl_facts_tell(f, SL_WHY_VOLUMES,
                           _("the card has another partition, %s (%s), which was not read and which "
                             "formatting would erase: offload both in one run (if it is not "
@@ -186,7 +192,7 @@ static void tell_card(const struct offload *o, struct sl_facts *f)
         sl_facts_tell(
             f, SL_WHY_BESIDE,
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
-    if (o->unplug == NULL) /* PAGE-7: otherwise it is read again after it was pulled */
+    if (!sl_unplug_applies(o)) /* PAGE-7: otherwise it is read again after it was pulled */
         tell_cache(o, f);
     sl_lists_tell(o, f);
     sl_bad_tell(o, f);
@@ -298,7 +304,7 @@ static struct sl_unplugged judge(const struct offload *o, struct sl_facts *f, st
 /* The flags that hold if all that the user declared is true. */
 static uint32_t declared_conditions(const struct offload *o)
 {
-    struct sl_facts f = { 0 };
+    struct sl_facts f = { .guided = o->unplug != NULL, .proves_nothing = o->os->proves_nothing };
 
     tell_source(o, true, &f);
     if (o->in->mate_count > 0) /* only this run knows both, and can say the order for the card */

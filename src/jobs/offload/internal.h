@@ -165,7 +165,8 @@ struct offload {
     struct sl_writing *session;
     struct sl_state_place *place;
     struct sl_roll_state state;
-    uint32_t asked;     /* seats that answered about the data of earlier runs (resume_keepers.c) */
+    uint32_t asked; /* seats that answered about the data of earlier runs (resume_keepers.c) */
+    struct sl_buf checksums; /* for read_back.c, not yet in the ledger; guarded by `gate` */
     struct sl_buf owed; /* objects that this roll spooled (SL_OWED_BYTES each); guarded by `gate` */
     size_t owed_saved;  /* bytes of `owed` that are recorded in the ledger */
     struct sl_ledger *ledger;

@@ -228,6 +228,19 @@ static sl_rc push_on(struct offload *o, bool say, struct sl_err *err)
     return SL_OK;
 }
 
+/* SAFE-29 */
+static bool only_windows_changed_it(struct offload *o)
+{
+    struct sl_card_identity now;
+    const bool same = o->os->proves_nothing &&
+                      sl_card_identify(o->card, NULL, &now, NULL) == SL_OK &&
+                      memcmp(now.card, o->identity.card, sizeof now.card) == 0;
+
+    sl_wipe(&now, sizeof now);
+    o->systems_came |= same;
+    return same;
+}
+
 static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
@@ -235,7 +248,7 @@ static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
     if (sl_bad_any(o)) /* it need not give the same twice, and is not called safe */
         return SL_OK;
     SL_TRY(sl_card_walk_whole(o->card, hash, NULL, err));
-    if (memcmp(hash, o->identity.walk, sizeof hash) == 0)
+    if (memcmp(hash, o->identity.walk, sizeof hash) == 0 || only_windows_changed_it(o))
         return SL_OK;
     (void)sl_fail(err, SL_E_BROKEN,
                   _("the card changed during the offload\n"
@@ -496,6 +509,7 @@ static void clear(struct offload *o)
     sl_spool_free(o->spool);
     sl_gate_free(o->gate);
     sl_buf_clear(&o->owed);
+    sl_buf_clear(&o->checksums);
     sl_ledger_free(o->ledger);
     sl_state_place_free(o->place);
     sl_earlier_free(o->earlier);
@@ -524,6 +538,7 @@ static sl_rc run(const struct sl_offload_in *in, struct sl_verdict *verdict, str
     o->os = in->os;
     o->lists.places = sl_mhl_places_none(&o->lists.pager);
     o->owed = sl_buf_upto(SIZE_MAX / 2);
+    o->checksums = sl_buf_upto(SIZE_MAX / 2);
     o->start_ns = in->os->monotonic_ns(in->os->self);
     sl_rc rc = take_seats(o, err);
     if (rc == SL_OK)
@@ -561,11 +576,12 @@ static sl_rc run(const struct sl_offload_in *in, struct sl_verdict *verdict, str
 sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
 {
     *verdict = (struct sl_verdict){ 0 };
-    if (in->unplug == NULL || in->dry_run)
+    if ((in->unplug == NULL && !in->os->proves_nothing) || in->dry_run)
         return run(in, verdict, err);
     struct sl_offload_in guided = *in;
     guided.send_all = true; /* PAGE-6: the packs of earlier rolls have no recorded checksums */
     guided.clear_ask = NULL;
-    SL_TRY(sl_unplug_connect(&guided, err));
+    if (in->unplug != NULL) /* otherwise a later run is guided (SAFE-26) */
+        SL_TRY(sl_unplug_connect(&guided, err));
     return run(&guided, verdict, err);
 }

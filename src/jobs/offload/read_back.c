@@ -75,7 +75,7 @@ static sl_rc add(struct offload *o, const struct checksum *c, struct sl_err *err
 {
     sl_gate_lock(o->gate);
     const sl_rc rc =
-        sl_buf_put(&o->unplug->checksums, (struct sl_view){ (const uint8_t *)c, sizeof *c }, err);
+        sl_buf_put(&o->checksums, (struct sl_view){ (const uint8_t *)c, sizeof *c }, err);
     sl_gate_unlock(o->gate);
     return rc;
 }
@@ -85,7 +85,7 @@ sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind,
 {
     struct checksum c;
 
-    if (o->unplug == NULL)
+    if (!sl_unplug_applies(o))
         return SL_OK;
     const struct wanted w = { &o->session->names, o->seats[seat].info, kind, number };
     SL_TRY(checksum_of(&w, pieces, count, &c, err));
@@ -94,7 +94,7 @@ sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind,
 
 sl_rc sl_checksum_note_session(struct offload *o, struct sl_err *err)
 {
-    if (o->unplug == NULL)
+    if (!sl_unplug_applies(o))
         return SL_OK;
     const struct checksum mark = session_mark(&o->session->names);
     return add(o, &mark, err);
@@ -102,11 +102,11 @@ sl_rc sl_checksum_note_session(struct offload *o, struct sl_err *err)
 
 sl_rc sl_checksums_save(struct offload *o, struct sl_err *err)
 {
-    if (o->unplug == NULL)
+    if (!sl_unplug_applies(o))
         return SL_OK;
     sl_gate_lock(o->gate);
-    SL_AUTO_CLEAR(buf) fresh = o->unplug->checksums;
-    o->unplug->checksums = sl_buf_upto(SIZE_MAX / 2);
+    SL_AUTO_CLEAR(buf) fresh = o->checksums;
+    o->checksums = sl_buf_upto(SIZE_MAX / 2);
     sl_gate_unlock(o->gate);
 
     const struct checksum *all = (const struct checksum *)fresh.at;

@@ -6,10 +6,12 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "base/mounts.h"
 #include "offload/internal.h"
 
 /* ---- out and in ---- */
@@ -35,12 +37,11 @@ void sl_unplug_release_card(struct offload *o)
     sl_offload_close_card(o);
 }
 
-bool sl_unplug_card_is_gone(const struct offload *o)
+static bool is_missing_at(const struct offload *o, const char *path)
 {
     const struct sl_os *os = o->os;
     const struct unplug *u = o->unplug;
-    SL_AUTO_FD top = { os,
-                       os->open(os->self, SL_OS_CWD, u->card_path, O_PATH | O_DIRECTORY, 0, 0) };
+    SL_AUTO_FD top = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD file = { os, -1 };
     uint8_t byte = 0;
 
@@ -51,13 +52,19 @@ bool sl_unplug_card_is_gone(const struct offload *o)
     return errno == ENOENT || errno == ENODEV; /* a card that merely fails is still in */
 }
 
+bool sl_unplug_card_is_gone(const struct offload *o)
+{
+    return is_missing_at(o, o->unplug->card_path);
+}
+
 /* Opens the card as the offload did. SL_E_BROKEN: its listing or its samples are different. */
-static sl_rc open_same(const struct offload *o, struct sl_card **ret, struct sl_err *err)
+static sl_rc open_same(const struct offload *o, const char *path, struct sl_card **ret,
+                       struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_card_identity now;
 
-    SL_TRY(sl_card_open(o->os, o->unplug->card_path, &card, err));
+    SL_TRY(sl_card_open(o->os, path, &card, err));
     sl_card_put_aside(card, o->aside);
     if (o->in->low_memory)
         sl_card_read_less(card);
@@ -78,7 +85,35 @@ bool sl_unplug_card_is_back(const struct offload *o)
 {
     SL_AUTO_FREE(card) *card = NULL;
 
-    return open_same(o, &card, NULL) == SL_OK;
+    return open_same(o, o->unplug->card_path, &card, NULL) == SL_OK;
+}
+
+struct search {
+    const struct offload *o;
+    char found[SL_PATH_MAX + 1];
+};
+
+static sl_rc look_on_drive(void *who, const char *top, struct sl_err *err)
+{
+    SL_AUTO_FREE(card) *card = NULL;
+    struct search *s = who;
+
+    (void)err;
+    if (!is_missing_at(s->o, top) && open_same(s->o, top, &card, NULL) == SL_OK)
+        (void)snprintf(s->found, sizeof s->found, "%s", top);
+    return SL_OK;
+}
+
+bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1])
+{
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    struct search s = { .o = o };
+
+    if (sl_mounts_read(o->os, &mounts, NULL) != SL_OK ||
+        sl_mounts_plugged(&mounts, look_on_drive, &s, NULL) != SL_OK || s.found[0] == '\0')
+        return false;
+    memcpy(ret, s.found, sizeof s.found);
+    return true;
 }
 
 /* ---- reading it again ---- */
@@ -111,7 +146,7 @@ static sl_rc compare_card(struct offload *o, struct sl_card_item *item, struct s
     SL_AUTO_FREE(sha256) *digest = NULL;
     uint8_t all[SL_SHA256_BYTES];
 
-    SL_TRY(open_same(o, &card, err));
+    SL_TRY(open_same(o, o->unplug->card_path, &card, err));
     SL_TRY(sl_card_walk_new(card, &walk, err));
     SL_TRY(sl_second_new(card, &second, err));
     SL_TRY(sl_sha256_new(&digest, err));

@@ -12,6 +12,11 @@
 #include "base/message.h"
 #include "offload/internal.h"
 
+bool sl_unplug_applies(const struct offload *o)
+{
+    return o->unplug != NULL || o->os->proves_nothing;
+}
+
 /* `places`: bit i is keeper i of the vault. */
 static struct sl_unplug_answer ask(const struct sl_offload_in *in, struct sl_unplug_request request,
                                    uint32_t places)
@@ -101,7 +106,6 @@ sl_rc sl_unplug_new(struct offload *o, struct sl_err *err)
     struct unplug *u = calloc(1, sizeof *u);
 
     SL_TRY(sl_have(u, err));
-    u->checksums = sl_buf_upto(SIZE_MAX / 2);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         u->seats[i].read = SL_HELD_UNHEARD;
     (void)snprintf(u->card_path, sizeof u->card_path, "%s", o->in->card);
@@ -113,7 +117,6 @@ void sl_unplug_free(struct unplug *u)
 {
     if (u == NULL)
         return;
-    sl_buf_clear(&u->checksums);
     sl_wipe(u, sizeof *u); /* it has names from the card */
     free(u);
 }

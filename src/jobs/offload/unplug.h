@@ -35,9 +35,9 @@ struct unplug {
     struct sl_err card_error; /* why it is CARD_DIFFERS */
     char card_path[SL_PATH_MAX + 1];
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
-    struct sl_buf checksums;         /* not yet in the ledger; guarded by the offload's mutex */
-    uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded likewise */
+    uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded by the offload's mutex */
     bool folder;                     /* the user said that the source is not a card */
+    bool seeks_card;                 /* it is looked for under other drive letters (SAFE-28) */
     bool gave_up;
     bool finished; /* no more keepers can come to count */
     bool not_ejected;
@@ -45,6 +45,8 @@ struct unplug {
 
 /* ---- unplug.c ---- */
 
+/* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
+bool sl_unplug_applies(const struct offload *o);
 /* Waits until every keeper is connected, or adds the missing ones to in->without. A missing keeper
  * would fill the spool with its share of the card. */
 sl_rc sl_unplug_connect(struct sl_offload_in *in, struct sl_err *err);
@@ -69,7 +71,7 @@ sl_rc sl_unplug_steps(struct offload *o, struct sl_err *err);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
 void sl_unplug_eject(struct offload *o);
 
-/* ---- read_back.c. The first four do nothing in an ordinary offload. ---- */
+/* ---- read_back.c. The first four do nothing unless sl_unplug_applies(). ---- */
 
 /* Records the checksum of an object for a seat. Thread-safe; the mutex must not be held. */
 sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind, uint64_t number,
@@ -91,5 +93,7 @@ void sl_unplug_release_card(struct offload *o);
 bool sl_unplug_card_is_gone(const struct offload *o);
 /* Lists the card at `card_path` anew. Returns true if it seems to be the card that was copied. */
 bool sl_unplug_card_is_back(const struct offload *o);
+/* Looks for the card on every connected drive. If it is found, `ret` gets its path. */
+bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */
 void sl_read_back_card(struct offload *o);

@@ -152,6 +152,8 @@ static void pull_card(struct offload *o)
         if (!gone.card)
             continue;
         u->card = CARD_PULLED;
+        char copy[SL_PATH_MAX + 1]; /* a copy of the card must not be read in its place */
+        u->seeks_card = o->os->proves_nothing && !sl_unplug_find_card(o, copy);
         for (size_t i = 0; i < o->seat_count; i++)
             if ((gone.seats >> i & 1) != 0)
                 u->seats[i].tie = SL_DISK_ON_CARD;
@@ -185,7 +187,8 @@ static bool want_card_back(struct offload *o)
     for (bool again = false; ask(o, SL_UNPLUG_RETURN_CARD, 0, again); again = true) {
         for (unsigned ms = 0; ms < RETURN_MS && sl_unplug_card_is_gone(o); ms += LOOK_MS)
             o->os->sleep_ms(o->os->self, LOOK_MS);
-        if (sl_unplug_card_is_back(o))
+        if (sl_unplug_card_is_back(o) ||
+            (o->unplug->seeks_card && sl_unplug_find_card(o, o->unplug->card_path)))
             return true;
     }
     return false;

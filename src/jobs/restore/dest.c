@@ -118,6 +118,7 @@ void sl_dest_close(struct restore *r)
 {
     sl_dest_drop_temps(r);
     free(r->names);
+    sl_buf_clear(&r->twins);
     free(r->allowed_names);
     sl_dest_forget_spelling(r);
     sl_fd_clear(&r->existing_fd);
@@ -239,7 +240,7 @@ sl_rc sl_dest_name(struct restore *r, const struct plan_line *l, const char *tem
     SL_TRY(sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, err));
     int up = sl_dest_parent(r, path, true, &name);
     if (up >= 0 && sl_dest_is_other_case(r, up, name))
-        return sl_dest_other_case(path, err);
+        return sl_dest_other_case(r, path, err);
     if (up < 0 || name_it(r, temp, up, name, is_replaced(r, l, up, name)) != 0)
         return sl_fail_errno(err, _("cannot write '%s'"), sl_dest_shown(path, text));
     return SL_OK;
@@ -312,7 +313,7 @@ sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char 
         if (up < 0 || r->os->fstatat(r->os->self, up, name, &st) != 0)
             return SL_OK;
         if (sl_dest_is_other_case(r, up, name))
-            return sl_dest_other_case(path, err);
+            return sl_dest_other_case(r, path, err);
         if (is_replaced(r, l, up, name))
             return SL_OK;
         *ret = is_longer_chain(r, l, up, name, (uint64_t)st.st_size);

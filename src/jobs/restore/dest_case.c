@@ -88,10 +88,12 @@ bool sl_dest_is_other_case(struct restore *r, int up, const char *name)
            sl_roster_sound(&r->spelled->names, NULL) == SL_OK;
 }
 
-sl_rc sl_dest_other_case(const char *path, struct sl_err *err)
+sl_rc sl_dest_other_case(const struct restore *r, const char *path, struct sl_err *err)
 {
     char text[PATH_SHOWN];
 
+    if (r->windows) /* the other name is not from this roll, and ext4 is no choice */
+        return sl_dest_in_the_way(path, err);
     return sl_fail(err, SL_E_SYSTEM,
                    _("'%s': a name that differs only in upper or lower case already exists, and "
                      "this disk treats both as the same; nothing is overwritten\n"

@@ -71,7 +71,7 @@ sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *p
     if (strcmp(path, ".") != 0) {
         int up = sl_dest_parent(r, path, true, &name);
         if (up >= 0 && sl_dest_is_other_case(r, up, name))
-            return sl_dest_other_case(path, err);
+            return sl_dest_other_case(r, path, err);
         if (up < 0 || (r->os->mkdirat(r->os->self, up, name, OWNER_BITS) != 0 && errno != EEXIST))
             return cannot_make(path, err);
         SL_AUTO_FD dir = { r->os, sl_beneath_open(r, up, name, O_RDONLY | O_DIRECTORY) };

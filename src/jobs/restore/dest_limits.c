@@ -46,10 +46,15 @@ static void try_names(struct restore *r)
 
 sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err)
 {
-    struct sl_os_space space;
+    struct sl_os_space space = { 0 };
 
     r->in_browser =
         r->os->space(r->os->self, r->dest.fd, &space) == 0 && space.in_browser && !space.in_memory;
+    r->windows = space.windows;
+    if (r->windows) {
+        r->fat = space.cluster_bytes > 0 && !space.letters;
+        return SL_OK;
+    }
     if (!r->in_browser) {
         try_names(r);
         return SL_OK;
@@ -137,11 +142,15 @@ static void say(const struct restore *r, const struct foreseen *f)
 {
     char text[PATH_SHOWN + 300];
 
-    (void)snprintf(text, sizeof text,
-                   _("this disk cannot store %ju names or files of roll '%s', such as '%s': they "
-                     "are skipped, and the rest is restored\n"
-                     "  a disk formatted as ext4 can store all of them"),
-                   (uintmax_t)f->count, r->in->roll->name, f->first);
+    (void)snprintf(
+        text, sizeof text,
+        r->windows ? _("%ju files of roll '%s', such as '%s', are too large for this disk: they "
+                       "are skipped, and the rest is restored\n"
+                       "  a disk formatted as exFAT or NTFS can store all of them")
+                   : _("this disk cannot store %ju names or files of roll '%s', such as '%s': they "
+                       "are skipped, and the rest is restored\n"
+                       "  a disk formatted as ext4 can store all of them"),
+        (uintmax_t)f->count, r->in->roll->name, f->first);
     r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
 }
 
@@ -151,7 +160,7 @@ sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
     struct foreseen f = { .names.aside = r->folders.aside };
     sl_rc rc = SL_OK;
 
-    if (!r->fat && !r->folds_case)
+    if (!r->fat && (!r->folds_case || r->windows))
         return SL_OK;
     for (size_t i = 0; rc == SL_OK && i < roll->part_count; i++) {
         rc = sl_reporter_go_on(r->in->voice, err);

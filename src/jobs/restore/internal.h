@@ -194,6 +194,8 @@ struct restore {
     struct spelled *spelled; /* existing names there; see dest_case.c */
     bool strict;             /* it forbids some characters in names */
     bool fat;                /* it forbids files over 4 GiB */
+    bool windows;            /* it follows the rules of Windows for names */
+    struct sl_buf twins;     /* see case_twins.c */
     bool in_browser;
     uint64_t *allowed_names; /* only in a browser: ALLOWED_NAMES hashes; see other_names.c */
     struct sl_fd parent;
@@ -342,6 +344,13 @@ sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size
 /* Like sl_dest_path(), but with the card's own names. Returns false if `room` is too small. */
 bool sl_dest_own_path(const struct restore *r, struct sl_view path, char *ret, size_t room);
 
+/* case_twins.c */
+
+/* On Windows, finds the paths that differ from another only in case. Call it before any writing. */
+sl_rc sl_twins_find(struct restore *r, struct sl_err *err);
+/* Returns whether the last name of this path, as sl_dest_own_path() gives it, must be changed. */
+bool sl_twins_has(const struct restore *r, struct sl_view path);
+
 /* other_names.c */
 /* Returns the extension of a path's last name, with its dot; "" if it has none, or a long one. */
 const char *sl_name_extension(const char *name);
@@ -405,7 +414,7 @@ void sl_dest_learn_case(struct restore *r);
  * name resolves. */
 bool sl_dest_is_other_case(struct restore *r, int up, const char *name);
 void sl_dest_forget_spelling(struct restore *r);
-sl_rc sl_dest_other_case(const char *path, struct sl_err *err);
+sl_rc sl_dest_other_case(const struct restore *r, const char *path, struct sl_err *err);
 
 /* dest_limits.c: names and sizes that FAT and exFAT cannot store. */
 sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err);

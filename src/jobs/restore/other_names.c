@@ -6,6 +6,7 @@
  *   is 127 Persian letters. The name keeps its beginning.
  * - Not allowed: FAT, exFAT and NTFS refuse some characters. A browser refuses more, among them the
  *   zero-width non-joiner of ordinary Persian words. Each becomes '_'.
+ * - On Windows also device names, and names that differ from another only in case (case_twins.c).
  *
  * The new name has a hash of the old one before its extension. It is therefore the same every time,
  * and different names stay different. Called by dest_paths.c.
@@ -16,6 +17,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "restore/internal.h"
 
 #define EVERY_DISK   140u /* bytes that all disks allow: eCryptfs takes 143 */
@@ -96,6 +98,8 @@ static bool is_allowed(const struct restore *r, const char *name)
         return true;
     if (r->in_browser)
         return browser_allows(r, name);
+    if (r->windows)
+        return sl_windows_allows(sl_view_of(name));
     for (size_t i = 0; r->strict && i < len; i++)
         if ((unsigned char)name[i] < ' ' || strchr(FORBIDDEN, name[i]) != NULL)
             return false;
@@ -157,14 +161,17 @@ static void choose_name(const struct restore *r, const char *name, char ret[SL_N
 
 bool sl_other_names(const struct restore *r, char *path, size_t room)
 {
-    char name[NAME_TEXT], other[SL_NAME_MAX + 1];
+    char name[NAME_TEXT], other[SL_NAME_MAX + 1], own[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 
     if (r->dest.fd < 0) /* a dry run */
         return true;
+    (void)snprintf(own, sizeof own, "%s", path);
     for (char *at = path; *at != '\0'; at += *at == '/' ? 1 : 0) {
         size_t len = strcspn(at, "/");
         (void)snprintf(name, sizeof name, "%.*s", (int)len, at);
-        if (len >= sizeof name || (has_room(r, name) && is_allowed(r, name))) {
+        const struct sl_view so_far = { (const uint8_t *)own, strlen(own) - strlen(at + len) };
+        if (len >= sizeof name ||
+            (has_room(r, name) && is_allowed(r, name) && !sl_twins_has(r, so_far))) {
             at += len;
             continue;
         }

@@ -538,6 +538,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
     r->all_bytes = in->roll->bytes;
     if (!in->dry_run) {
         SL_TRY(sl_dest_open(r, err));
+        SL_TRY(sl_twins_find(r, err));
         SL_TRY(sl_restore_apart(r, err));
         SL_TRY(enough_space(r, err));
         SL_TRY(sl_dest_foresee(r, err));

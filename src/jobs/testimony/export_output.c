@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "context/files.h"
 #include "format/tar.h"
 
@@ -42,6 +43,7 @@ sl_rc sl_bundle_in(struct sl *sl, const char *dir, bool fresh, struct sl_bundle 
                    struct sl_err *err)
 {
     *ret = (struct sl_bundle){ .sl = sl, .dir = dir, .out.fd = -1 };
+    SL_TRY(sl_windows_check_private(sl_os_of(sl), dir, err));
     return make_folder(sl, dir, fresh, err);
 }
 

@@ -19,6 +19,8 @@ unsigned sl_verdict_keepers(const struct sl_facts *f, struct sl_verdict *v);
 /* Adds a sentence if a step of a guided offload is missing for this keeper, or found damage. */
 void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, bool enough,
                          struct sl_verdict *v);
+/* Adds the reason of SAFE-25, if it applies. */
+void sl_verdict_want_proof(const struct sl_facts *f, struct sl_verdict *v);
 /* Call this once `safe` is decided. Returns what it takes from the user of a guided offload. */
 struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks,
                                               struct sl_verdict *v);

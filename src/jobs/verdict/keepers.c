@@ -312,6 +312,11 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
         say_waits(f, k, withholds(f, k, SL_HELD_WAITS, enough), v);
     if (f->guided && (k->pull == SL_PULL_BACK || k->sent < SL_HELD_LACKS))
         sl_verdict_say_pull(f, k, enough, v);
+    else if (f->proves_nothing && k->sent == SL_HELD_MEMORY)
+        sl_verdict_add(v, NULL,
+                       _("the copy at keeper '%s' was read back and matches, but Windows may have "
+                         "read it from its cache"),
+                       alias);
     else if (k->waits == 0 || k->sent != SL_HELD_UNHEARD)
         say_sent(f, k, withholds(f, k, k->sent, enough), v);
     if (k->earlier != SL_HELD_PROVED)
@@ -322,13 +327,29 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
             alias);
 }
 
+/* SAFE-25 already withholds the verdict, and more keepers would not help. */
+static bool has_enough_unproved(const struct sl_facts *f)
+{
+    unsigned copies = 0;
+
+    if (!f->proves_nothing || f->guided)
+        return false;
+    for (size_t i = 0; i < f->keeper_count; i++) {
+        const struct sl_standing *k = &f->keepers[i];
+        if (!k->left_out && k->tie != SL_DISK_ON_CARD && k->sent == SL_HELD_MEMORY && k->waits == 0)
+            copies++;
+    }
+    return copies > f->need;
+}
+
 unsigned sl_verdict_keepers(const struct sl_facts *f, struct sl_verdict *v)
 {
     unsigned disks = count_disks(f, v);
+    const bool copied = has_enough_unproved(f);
 
-    if (f->speaker <= SL_SPEAKER_RECALLS)
+    if (f->speaker <= SL_SPEAKER_RECALLS && !copied)
         want_disks(disks, v);
     for (size_t i = 0; i < f->keeper_count && f->speaker != SL_SPEAKER_LOOKED; i++)
-        say_standing(f, &f->keepers[i], disks > f->need, v);
+        say_standing(f, &f->keepers[i], copied || disks > f->need, v);
     return disks;
 }

@@ -72,6 +72,30 @@ void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, 
     }
 }
 
+void sl_verdict_want_proof(const struct sl_facts *f, struct sl_verdict *v)
+{
+    bool cached = false;
+
+    for (size_t i = 0; i < f->keeper_count; i++)
+        cached |= f->keepers[i].sent == SL_HELD_MEMORY;
+    if (!f->proves_nothing || f->guided || f->speaker > SL_SPEAKER_RECALLS)
+        return;
+    if (f->speaker == SL_SPEAKER_HAD_CARD)
+        sl_verdict_add(v, "no-proof",
+                       _("on Windows, a copy is proved only after the card and the disks were "
+                         "unplugged: run the same offload again with --unplug, or on Linux"));
+    else if (cached || !f->was_guided) /* a list of rolls may repeat a condition */
+        sl_verdict_add(v, "no-proof",
+                       _("on Windows, this command cannot prove that the copies are on the disks: "
+                         "offload the card with --unplug, or run 'safelight check' on Linux"));
+}
+
+static bool only_lacks_proof(const struct sl_facts *f, const struct sl_verdict *v)
+{
+    return f->speaker == SL_SPEAKER_HAD_CARD && v->reason_count == 1 &&
+           strcmp(v->reason_kinds[0], "no-proof") == 0;
+}
+
 static bool only_lacks_steps(const struct sl_verdict *v)
 {
     static const char *const steps[] = { "too-few",  "card-not-pulled", "card-not-read",
@@ -91,7 +115,8 @@ struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned
                                               struct sl_verdict *v)
 {
     if (!v->safe || (!f->guided && !f->was_guided))
-        return (struct sl_unplugged){ .copied = f->guided && only_lacks_steps(v) };
+        return (struct sl_unplugged){ .copied = f->guided ? only_lacks_steps(v)
+                                                          : only_lacks_proof(f, v) };
     const struct sl_unplugged ret = { .card = true,
                                       .disks = f->guided ? disks : f->pulled_disks,
                                       .labelled_disks = v->said_disks };

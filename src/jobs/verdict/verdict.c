@@ -130,6 +130,8 @@ uint32_t sl_verdict_word(const struct sl_facts *f)
 {
     uint32_t flags = SL_VERDICT_ALL;
 
+    if (f->proves_nothing && !f->guided) /* SAFE-25 holds for a later check on Linux too */
+        flags &= ~SL_VERDICT_READING;
     for (unsigned why = 0; why < SL_WHYS; why++)
         flags &= (f->known >> why & 1) != 0 ? ~row_of(why).flag : SL_VERDICT_ALL;
     return flags;
@@ -311,6 +313,7 @@ struct sl_unplugged sl_verdict_judge(const struct sl_facts *f, struct sl_verdict
     v->need = f->need;
     v->left_out = f->speaker == SL_SPEAKER_LOOKED;
     judge_card(f, v);
+    sl_verdict_want_proof(f, v);
     say(f, SL_REMARK, v);
     const unsigned disks = sl_verdict_keepers(f, v);
     const bool enough = disks > f->need;
@@ -318,7 +321,7 @@ struct sl_unplugged sl_verdict_judge(const struct sl_facts *f, struct sl_verdict
         sl_verdict_add(v, "cannot-prove",
                        _("to learn whether the card may be formatted, run the same offload again "
                          "with the card, or ask a member to run: safelight check"));
-    if (f->speaker == SL_SPEAKER_RECALLS && v->reason_count > 0)
+    if (f->speaker == SL_SPEAKER_RECALLS && v->reason_count > 0 && !f->proves_nothing)
         sl_verdict_add(v, "repeated",
                        _("this result is based on earlier verification; to verify what the keepers "
                          "hold now, run: safelight check"));

@@ -94,6 +94,7 @@ struct sl_facts {
     /* `guided`: this is a guided offload, in which only what was read after unplugging counts.
      * `was_guided`: the roll's offload was one, and its user unplugged `pulled_disks` disks. */
     bool guided, was_guided;
+    bool proves_nothing; /* as in struct sl_os (SAFE-25) */
     unsigned pulled_disks;
     bool went_together; /* that offload saw keepers go together, so device= labels are ignored */
     unsigned need;      /* shards needed to rebuild a pack */

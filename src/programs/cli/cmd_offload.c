@@ -489,6 +489,14 @@ static sl_rc offload(struct sl_cli *c, const struct sl_offload *job, const struc
     struct queue q = { .cli = c, .count = w->card_count, .found = w->found };
     struct sl_offload asked = *job;
 
+    if (c->out.os->proves_nothing && sl_cli_can_ask(&c->out) && !job->dry_run && !job->clear &&
+        !job->proxies) { /* SAFE-26 */
+        if (q.count > 1)
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("on Windows, offload one card at a time: each must be unplugged and read again"));
+        asked.unplug = sl_cli_unplug_ask;
+    }
     asked.unplugged = &q.unplugged;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
     q.fates = calloc(q.count + 1, sizeof *q.fates);

@@ -87,18 +87,24 @@ static bool needs_lost_keeper(const struct sl_repaired *r)
            r->health.restorable && r->health.given_up == 0;
 }
 
-static void warn(struct sl_cli_out *o, const struct sl_repaired *r)
+static void warn(struct sl_cli *c, const struct sl_repaired *r)
 {
+    struct sl_cli_out *o = &c->out;
+
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_repaired_keeper *k = &r->keepers[i];
         if (k->away)
             warn_of_absence(o, k);
         warn_of_obstacle(o, k);
         if (k->cached)
-            sl_cli_warn(o,
-                        _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so "
-                          "damage on its disk may go unnoticed"),
-                        sl_cli_show(k->alias).text);
+            sl_cli_warn(
+                o,
+                c->out.os->proves_nothing
+                    ? _("Windows may have read the data of keeper '%s' from its cache, so the copy "
+                        "on its disk is not proved: to prove it, run 'safelight check' on Linux")
+                    : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so "
+                        "damage on its disk may go unnoticed"),
+                sl_cli_show(k->alias).text);
     }
     if (r->waiting_packs + r->waiting_entries > 0)
         sl_cli_warn(
@@ -220,7 +226,7 @@ static sl_rc run(struct sl_cli *c, const struct sl_repair *job, struct sl_err *e
     if (!r.ran)
         return rc;
     sl_cli_bar_off(&c->out);
-    warn(&c->out, &r);
+    warn(c, &r);
     if (prints) {
         print(&c->out, &r, job->dry_run);
         sl_cli_print_health(c, &r.health);

@@ -14,6 +14,7 @@
 
 #include "base/message.h"
 #include "base/user_paths.h"
+#include "base/windows_paths.h"
 #include "cli/cmd.h"
 
 #define ROOM_LEAST     UINT64_C(1000000000) /* a disk with less has no room for one clip */
@@ -454,6 +455,7 @@ static sl_rc is_production(void *who, const char *typed, struct sl_err *err)
     struct stat st;
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("production"), err));
+    SL_TRY(sl_windows_check_name(os, sl_view_of(typed), err));
     (void)snprintf(kit, sizeof kit, "%s/%s.kit", here != NULL ? here : "", typed);
     if (p->stick == 0 || os->fstatat(os->self, SL_OS_CWD, kit, &st) != 0)
         return SL_OK;

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/windows_paths.h"
 #include "home/internal.h"
 #include "home/passphrase.h"
 
@@ -79,6 +80,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
     (void)sl_plain(sl_view_of(path), h->shown, sizeof h->shown);
     if (strlen(path) >= SL_HOME_PATH)
         return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
+    SL_TRY(sl_windows_check_private(os, path, err));
     if (create)
         SL_TRY(make_folders(os, path, h->shown, err));
     int dir = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
@@ -348,6 +350,7 @@ sl_rc sl_home_store(struct sl_home *h, const struct sl_vault *v, const struct sl
     SL_AUTO_FREE(secret) *file = NULL;
     char path[SL_HOME_INSIDE];
 
+    SL_TRY(sl_windows_check_name(h->os, sl_view_of(v->alias), err));
     if (sl_home_knows(h, v->alias))
         return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a production '%s'"),
                        h->shown, v->alias);

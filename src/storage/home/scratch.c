@@ -10,6 +10,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -85,17 +86,24 @@ sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, 
 {
     const struct sl_os *os = sl_home_os(home);
     SL_AUTO_FD dir = { os, -1 }, file = { os, -1 };
+    char name[sizeof NAME + 17] = NAME;
+    uint64_t number = 0;
 
     SL_TRY(sl_home_folder(home, v, "state", &dir.fd, err));
+    if (os->proves_nothing) { /* on Windows, a deleted file may keep its name until it is closed */
+        if (os->random(os->self, &number, sizeof number) != 0)
+            return no_room(err);
+        (void)snprintf(name, sizeof name, NAME "-%016jx", (uintmax_t)number);
+    }
     for (unsigned i = 0; i < OPEN_TRIES && file.fd < 0; i++) {
-        (void)os->unlinkat(os->self, dir.fd, NAME, 0);
-        file.fd = os->open(os->self, dir.fd, NAME, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
+        (void)os->unlinkat(os->self, dir.fd, name, 0);
+        file.fd = os->open(os->self, dir.fd, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
         if (file.fd < 0 && errno != EEXIST)
             break;
     }
     if (file.fd < 0)
         return no_room(err);
-    if (os->unlinkat(os->self, dir.fd, NAME, 0) != 0 && errno != ENOENT)
+    if (os->unlinkat(os->self, dir.fd, name, 0) != 0 && errno != ENOENT)
         return no_room(err);
     *ret = file.fd;
     file.fd = -1;

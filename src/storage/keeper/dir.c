@@ -138,7 +138,7 @@ static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, s
         return sl_fail_errno(err, _("keeper '%s': cannot query its file system"), keeper->plain);
     k->os = at->os;
     k->in_memory = space.in_memory;
-    k->cached_below = space.cached_below;
+    k->cached_below = space.cached_below || at->os->proves_nothing;
     k->zfs = space.zfs;
     SL_TRY(sl_shelf_new(at->os, folder.fd, &k->shelf, err));
     folder.fd = -1; /* the shelf's */
@@ -299,7 +299,7 @@ static sl_rc prove_by_forgetting(struct dir_keeper *k, const struct sl_object *n
     bool gone = !k->in_memory && (sl_os_forget_whole(k->os, f.fd, bytes) ||
                                   (k->zfs && k->keeper.uncached)); /* ZFS itself forgets nothing */
     SL_TRY(compare(k, f.fd, name, pieces, count, scratch, NULL, err));
-    *ret = gone ? SL_PROOF_MEDIUM : SL_PROOF_MEMORY;
+    *ret = gone && !k->os->proves_nothing ? SL_PROOF_MEDIUM : SL_PROOF_MEMORY;
     return SL_OK;
 }
 

@@ -141,6 +141,8 @@ static sl_rc choose_one(void *who, struct dir_copy *copy, struct sl_err *err)
     int len = snprintf(aside, sizeof aside, "%s.copy", c->name);
     for (unsigned n = 2; n < 1000 && os->fstatat(os->self, copy->root, aside, &st) == 0; n++)
         (void)snprintf(aside + len, sizeof aside - (size_t)len, "%u", n);
+    (void)os->close(os->self, copy->folder); /* Windows may not rename an open folder */
+    copy->folder = -1;
     if (os->renameat(os->self, copy->root, c->name, copy->root, aside, true) != 0 ||
         os->fsync(os->self, copy->root) != 0)
         return sl_fail_errno(err, _("cannot rename the duplicate of the keeper's folder in '%s'"),

@@ -244,8 +244,12 @@ void sl_sending_say(struct sl_sending *s)
             voice->say(voice->who, SL_SAY_WARNING, text);
         (void)snprintf(
             text, sizeof text,
-            _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received the "
-              "waiting data, but does not count until a check has verified it"),
+            s->in.os->proves_nothing
+                ? _("Windows may have read the data of keeper '%s' from its cache, so the copy on "
+                    "its disk is not proved: to prove it, run 'safelight check' on Linux")
+                : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received "
+                    "the "
+                    "waiting data, but does not count until a check has verified it"),
             l->info->alias);
         if (weak)
             voice->say(voice->who, SL_SAY_WARNING, text);
