@@ -33,10 +33,12 @@ def isal(tools: CrossCompiler) -> Library:
     """The erasure code, with its assembler code up to AVX2."""
     top = folder(tools, "libisal")
     code, includes = f"{top}/erasure_code", [f"-I{top}/include/"]
-    tools.generate("isal/isa-l/erasure_code.h", f'#include "../../{top}/include/erasure_code.h"\n')
+    header = tools.generate("isal/isa-l/erasure_code.h",
+                            "#define gf_mul isal_gf_mul\n"  # OpenSSL has a gf_mul() too
+                            f'#include "../../{top}/include/erasure_code.h"\n')
     return Library(["-Iisal"], [
         *tools.objects("lib", [f"{code}/ec_base.c", f"{code}/ec_highlevel_func.c"],
-                       [*FLAGS, "-w", *includes]),
+                       [*FLAGS, "-w", "-include", header, *includes]),
         *(tools.step("nasm", f"objects/lib/{file}.o", [file], includes)
           for file in tools.find(f"{code}/*.asm") if "avx512" not in file)])
 
