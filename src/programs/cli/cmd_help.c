@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_help_page(void)
@@ -76,6 +77,18 @@ static void list_group(struct sl_cli *c, enum sl_cli_group group)
     }
 }
 
+/* The pages are the same on every system. */
+static void note_windows(struct sl_cli *c, const char *page)
+{
+    if (sl_on_windows && (strstr(page, "/var/tmp") != NULL || strstr(page, "/media") != NULL ||
+                          strstr(page, "XDG") != NULL || strstr(page, "SIGUSR1") != NULL))
+        sl_cli_print(
+            &c->out, "%s",
+            _("\n"
+              "On Windows, the default key folder and temporary files are beside safelight.exe.\n"
+              "Remarks on /var/tmp, /media, XDG, SIGUSR1 and man apply only to Linux.\n"));
+}
+
 /* Completion reads the names from "commands:" on, up to the first empty line. */
 static void list_verbs(struct sl_cli *c)
 {
@@ -100,6 +113,7 @@ sl_rc sl_cli_show_page(struct sl_cli *c, const char *verb, struct sl_err *err)
 
     if (verb == NULL) {
         list_verbs(c);
+        note_windows(c, common_page());
         list_for_machines(pen);
         return SL_OK;
     }
@@ -110,6 +124,7 @@ sl_rc sl_cli_show_page(struct sl_cli *c, const char *verb, struct sl_err *err)
         &c->out, "safelight %s: %s\n%s", verb, v->page(),
         _("For the options of every command, such as --home, --passphrase-file and --json,\n"
           "see: safelight help\n"));
+    note_windows(c, v->page());
     return SL_OK;
 }
 

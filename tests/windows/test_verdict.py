@@ -1,0 +1,77 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""No command of the exe says "safe to format" without saying what that depends on (WIN-2)."""
+import json
+import re
+import subprocess
+import time
+
+from production import KEEPERS, exits, init_arguments, make_card, must
+from wine import Wine, check, finish
+
+
+def claims(text):
+    """The lines that call a card safe, other than on the condition that it was unplugged."""
+    return [line for line in text.splitlines()
+            if re.search(r"(?<!not )(?<!not yet )safe to format(?!.*\bif\b.*(pulled|unplugged))",
+                         line, re.I)]
+
+
+def guided(w, roll, *, pulls):
+    """Says yes to every step, and either pulls what was asked for or does not."""
+    process = w.start("offload", "K:", "--to", "camera", "--roll", roll, "--unplug",
+                      "--progress=json", stdin=subprocess.PIPE, bufsize=0)
+    answered = 0
+    while process.poll() is None:
+        steps = re.findall(rb'^\{"step".*\n', process.err.read_bytes(), re.M)
+        if len(steps) == answered:
+            time.sleep(0.05)
+            continue
+        step = json.loads(steps[answered])
+        answered += 1
+        action, _, what = step["step"].partition("-")
+        if pulls and action in ("pull", "return"):
+            letter = "K" if what == "card" else KEEPERS[step["keepers"][0]]
+            (w.unplug if action == "pull" else w.drive)(letter)
+        process.stdin.write(b"stop\r\n" if step["again"] else
+                            b"no\r\n" if action == "eject" else b"yes\r\n")
+    return process.done()
+
+
+def later_commands(w, roll):
+    for command in ["check", roll], ["check"], ["status", roll], ["status"], ["repair"], ["send"]:
+        done = must(w.run(*command), 0, 7)
+        check(not claims(done.text), f"  nor does {' '.join(command)}", done)
+    done = must(w.run("report", roll, "--out", roll), 0, 7)
+    pages = [p.read_text() for p in (w.stick / roll).rglob("*") if p.is_file()]
+    found = claims("\n".join([done.text, *pages]))
+    check(pages and not found, "  nor does its report", found)
+
+
+for labels in True, False:
+    with Wine() as w:
+        must(w.run(*init_arguments(w, labels=labels), "--no-passphrase"))
+        make_card(w.drive("K"))
+        done = exits(7, f"an offload {'with' if labels else 'without'} device labels is not safe",
+                     w.run("offload", "K:", "--to", "camera", "--roll", "A001"))
+        check("do not format: A001" in done.text and not claims(done.text), "  and says so", done)
+        later_commands(w, "A001")
+        make_card(w.drive("K"))
+        done = guided(w, "A002", pulls=True)
+        check(done.code == 0 and "A002, if you pulled" in done.text and not claims(done.text),
+              "a guided offload does not omit its condition", done)
+        later_commands(w, "A002")
+        make_card(w.drive("K"))
+        done = guided(w, "A003", pulls=False)
+        check(done.code != 0 and "do not format" in done.text and not claims(done.text),
+              "saying yes without pulling anything is not enough", done)
+
+with Wine() as w:
+    must(w.linux("--home", "safelight-home", *init_arguments(w, linux=True), "--no-passphrase"))
+    done = must(w.linux("--home", "safelight-home", "offload", make_card(w.drive("K")),
+                        "--to", "camera", "--roll", "L001", env={"HOME": "/nonexistent"}))
+    check(claims(done.text), "Linux calls its roll safe", done)
+    later_commands(w, "L001")
+    done = w.run("offload", "K:", "--to", "camera", "--roll", "L001")
+    check(done.code != 0 and not claims(done.text), "  nor does the same offload again", done)
+finish()
