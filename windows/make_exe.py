@@ -19,7 +19,7 @@ from toolchain import TOP, run
 LEFT_OUT = re.compile(r"""
     /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
   | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
-  | /base/os_(real|programs|storage|volumes)\.c | /base/user_paths\.c
+  | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c
   | /httpd/peer_user\.c | /web/(browser_start|system)\.c
   | /cli/(cmd_keep|cmd_mount|language|signals)\.c
 """, re.X)

@@ -18,6 +18,7 @@ sources = files(
   'os.c',
   'os_programs.c',
   'os_real.c',
+  'os_shell.c',
   'os_storage.c',
   'os_volumes.c',
   'paged.c',

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/os_shell.h"
 #include "crypto/age.h"
 #include "format/field_writer.h"
 #include "text/text.h"
@@ -110,13 +111,12 @@ static sl_rc from_file(const struct sl_os *os, const char *path, struct sl_secre
 static sl_rc from_command(const struct sl_os *os, const char *command, struct sl_secret **ret,
                           struct sl_err *err)
 {
-    const char *const argv[] = { "sh", "-c", command, NULL };
     SL_AUTO_FREE(secret) *raw = NULL;
 
     SL_TRY(sl_secret_blank(ROOM, &raw, err));
     /* A buffer that is already as large as it may become is never moved: it stays in `raw`. */
     struct sl_buf out = { .at = sl_secret_fill(raw), .cap = ROOM, .limit = ROOM };
-    int status = os->run(os->self, argv, &out);
+    int status = sl_os_run_shell(os, command, &out);
     if (status < 0 && out.len == 0)
         return sl_fail_errno(err, _("cannot run the passphrase command"));
     if (status < 0)

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The type, size and date of a file on Windows. There are no permission bits: as on a FAT disk under
+ * Linux, all files have one mode, and setting another has no effect.
+ */
+#include "os_internal.h"
+
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+
+/* The dates that FAT and exFAT can store in any time zone: 1980-01-02 to 2107-12-30. */
+#define FAT_FIRST_S INT64_C(315619200)
+#define FAT_LAST_S  INT64_C(4354646400)
+#define NTFS_LAST_S (INT64_MAX / TICKS_PER_SECOND - SECONDS_TO_1970 - 1)
+
+int nt_stat(HANDLE handle, struct stat *ret)
+{
+    FILE_ALL_INFORMATION all;
+    IO_STATUS_BLOCK io;
+    const NTSTATUS status =
+        NtQueryInformationFile(handle, &io, &all, sizeof all, FileAllInformation);
+
+    if (status != NT_BUFFER_OVERFLOW && nt_status(status) != 0) /* only the name does not fit */
+        return -1;
+    const FILE_STANDARD_INFORMATION *standard = &all.StandardInformation;
+    *ret = (struct stat){
+        .st_ino = (ino_t)all.InternalInformation.IndexNumber.QuadPart,
+        .st_mode = standard->Directory ? S_IFDIR | 0755 : S_IFREG | 0644,
+        .st_nlink = standard->DeletePending ? 0 : standard->NumberOfLinks,
+        .st_uid = geteuid(),
+        .st_size = standard->EndOfFile.QuadPart,
+        .st_blocks = (standard->AllocationSize.QuadPart + 511) / 512,
+        .st_mtim = nt_timespec(all.BasicInformation.LastWriteTime.QuadPart),
+    };
+    if ((all.BasicInformation.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 &&
+        IsReparseTagNameSurrogate(nt_reparse_tag(handle)))
+        ret->st_mode = S_IFLNK | 0777;
+    return 0;
+}
+
+int nt_fstat(void *, int fd, struct stat *ret)
+{
+    struct nt_file *file = nt_file(fd);
+
+    if (file == NULL)
+        return -1;
+    if (file->text != NULL) {
+        *ret = (struct stat){ .st_mode = S_IFREG | 0444, .st_size = (off_t)strlen(file->text) };
+        return 0;
+    }
+    const DWORD type = file->seekable ? FILE_TYPE_DISK : GetFileType(file->handle);
+    if (type != FILE_TYPE_DISK) {
+        *ret = (struct stat){ .st_mode = type == FILE_TYPE_CHAR ? S_IFCHR : S_IFIFO };
+        return 0;
+    }
+    if (nt_stat(file->handle, ret) != 0) {
+        if (file->seekable)
+            return -1;
+        *ret = (struct stat){ .st_mode = S_IFIFO }; /* inherited without the right to ask */
+        return 0;
+    }
+    ret->st_dev = nt_file_device(file); /* a deleted file may have no name to take it from */
+    return ret->st_dev != 0 || ret->st_nlink == 0 || !file->seekable ? 0 : -1;
+}
+
+int nt_fstatat(void *, int dir, const char *path, struct stat *ret)
+{
+    AUTO_PLACE place = { 0 };
+
+    if (nt_resolve(dir, path, 0, &place) != 0)
+        return -1;
+    const size_t len = wcslen(place.name);
+    const bool is_start = len == 0 || place.name[len - 1] == L'\\';
+    AUTO_HANDLE handle =
+        nt_create(place.folder, place.name, 0, FILE_OPEN, is_start ? 0 : FILE_OPEN_REPARSE_POINT);
+    if (handle == NULL || nt_stat(handle, ret) != 0)
+        return -1;
+    const bool is_in_dir = dir != SL_OS_CWD && strchr(path, '/') == NULL;
+    ret->st_dev = is_in_dir ? nt_file_device(nt_file(dir)) : nt_device(handle);
+    return ret->st_dev != 0 ? 0 : -1;
+}
+
+int nt_fchmod(void *, int fd, mode_t)
+{
+    return nt_file(fd) != NULL ? 0 : -1;
+}
+
+static FILETIME file_time(struct timespec when, int64_t first_s, int64_t last_s)
+{
+    FILETIME time = { 0 }; /* leaves the date as it is */
+
+    if (when.tv_nsec == UTIME_NOW) {
+        GetSystemTimeAsFileTime(&time);
+    } else if (when.tv_nsec != UTIME_OMIT) {
+        const int64_t seconds = max(first_s, min(when.tv_sec, last_s)) + SECONDS_TO_1970;
+        const int64_t ticks = seconds * TICKS_PER_SECOND + when.tv_nsec / 100;
+        time = (FILETIME){ (DWORD)ticks, (DWORD)(ticks >> 32) };
+    }
+    return time;
+}
+
+static int set_times_within(HANDLE handle, const struct timespec times[2], int64_t first_s,
+                            int64_t last_s)
+{
+    const FILETIME accessed = file_time(times[0], first_s, last_s);
+    const FILETIME modified = file_time(times[1], first_s, last_s);
+
+    return nt_check(SetFileTime(handle, NULL, &accessed, &modified));
+}
+
+/* Linux stores the nearest date that the file system can hold; Windows refuses. */
+static int set_times(HANDLE handle, const struct timespec times[2])
+{
+    if (set_times_within(handle, times, 1 - SECONDS_TO_1970, NTFS_LAST_S) == 0)
+        return 0;
+    return errno == EINVAL ? set_times_within(handle, times, FAT_FIRST_S, FAT_LAST_S) : -1;
+}
+
+int nt_futimens(void *, int fd, const struct timespec times[2])
+{
+    const struct nt_file *file = nt_file(fd);
+
+    if (file != NULL && set_times(file->handle, times) == 0)
+        return 0;
+    if (file == NULL || errno != EACCES)
+        return -1;
+    AUTO_HANDLE writable = nt_create(file->handle, L"", FILE_WRITE_ATTRIBUTES, FILE_OPEN, 0);
+    return writable != NULL ? set_times(writable, times) : -1;
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Detects folders that a cloud service uploads: those of OneDrive, and those of any service that
+ * uses the Cloud Files API of Windows, such as iCloud and Dropbox.
+ */
+#include "os_internal.h"
+
+#include <wchar.h>
+
+#define CLOUD_TAG             0x9000001Au
+#define CLOUD_TAG_VARIANTS    0x0000F000u
+#define RECALL_ON_DATA_ACCESS 0x00400000u
+
+/* With links and short names resolved, and one backslash at the end. Returns 0 on failure. */
+static int final_path(HANDLE handle, wchar_t ret[NT_PATH_MAX])
+{
+    DWORD len = GetFinalPathNameByHandleW(handle, ret, NT_PATH_MAX, 0);
+
+    if (len == 0 || len >= NT_PATH_MAX)
+        return 0;
+    if (ret[len - 1] != L'\\')
+        ret[len++] = L'\\';
+    return (int)len;
+}
+
+static bool is_below_variable(HANDLE handle, const wchar_t *variable)
+{
+    wchar_t root[NT_PATH_MAX], path[NT_PATH_MAX];
+    const DWORD value_len = GetEnvironmentVariableW(variable, root, NT_PATH_MAX);
+
+    if (value_len == 0 || value_len >= NT_PATH_MAX)
+        return false;
+    HANDLE folder = CreateFileW(root, 0, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
+                                NULL, OPEN_EXISTING, FILE_FLAG_BACKUP_SEMANTICS, NULL);
+    if (folder == INVALID_HANDLE_VALUE)
+        return false;
+    const int len = final_path(folder, root);
+    (void)CloseHandle(folder);
+    return len > 0 && final_path(handle, path) >= len &&
+           CompareStringOrdinal(root, len, path, len, TRUE) == CSTR_EQUAL;
+}
+
+static bool is_placeholder(HANDLE handle)
+{
+    FILE_BASIC_INFO info;
+
+    return (nt_reparse_tag(handle) & ~CLOUD_TAG_VARIANTS) == CLOUD_TAG ||
+           (GetFileInformationByHandleEx(handle, FileBasicInfo, &info, sizeof info) &&
+            (info.FileAttributes & RECALL_ON_DATA_ACCESS) != 0);
+}
+
+/* This also knows a new folder, which is not a placeholder yet. Older systems lack the library. */
+static bool is_below_sync_root(HANDLE handle)
+{
+    typedef HRESULT WINAPI root_info(HANDLE file, int kind, void *ret, DWORD size, DWORD *ret_size);
+    HMODULE library = LoadLibraryExW(L"cldapi.dll", NULL, LOAD_LIBRARY_SEARCH_SYSTEM32);
+    LARGE_INTEGER root_id;
+
+    if (library == NULL)
+        return false;
+    root_info *get =
+        (root_info *)(void (*)(void))GetProcAddress(library, "CfGetSyncRootInfoByHandle");
+    const bool below = get != NULL && SUCCEEDED(get(handle, 0, &root_id, sizeof root_id, NULL));
+    (void)FreeLibrary(library);
+    return below;
+}
+
+bool nt_is_synced(HANDLE handle)
+{
+    return is_below_variable(handle, L"OneDrive") ||
+           is_below_variable(handle, L"OneDriveConsumer") ||
+           is_below_variable(handle, L"OneDriveCommercial") || is_placeholder(handle) ||
+           is_below_sync_root(handle);
+}

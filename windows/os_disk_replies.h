@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decodes the replies of Windows' disk drivers. The functions are pure. A reply that is short or
+ * all zeros means "unknown": a call that succeeded is no evidence.
+ */
+#pragma once
+
+#include "base/os.h"
+
+#define NT_EXTENTS_MAX 8u
+
+struct nt_extent { /* a part of a volume */
+    uint32_t disk;
+    uint64_t offset, bytes;
+};
+
+struct nt_drive {
+    bool physical; /* false for an image file, Storage Spaces, iSCSI, or an unknown bus */
+    bool unplugs;
+};
+
+/* IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS. Returns the count, or 0 if unknown. */
+size_t nt_decode_extents(struct sl_view reply, struct nt_extent ret[NT_EXTENTS_MAX]);
+
+/* IOCTL_STORAGE_QUERY_PROPERTY for StorageDeviceProperty. */
+struct nt_drive nt_decode_drive(struct sl_view reply);
+
+/* IOCTL_DISK_GET_DRIVE_LAYOUT_EX for the disk of `mine`. Returns the same as os->volumes(). */
+ssize_t nt_decode_layout(struct sl_view reply, struct nt_extent mine, struct sl_os_volume *ret,
+                         size_t max);

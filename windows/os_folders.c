@@ -1,0 +1,213 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Creates, renames, deletes and lists the names in a folder on Windows. NTFS can replace and delete
+ * an open file as POSIX does. FAT and exFAT cannot: there an open file is not replaced, and a
+ * deleted one keeps its name until it is closed.
+ */
+#include "os_internal.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <wchar.h>
+
+/* From Windows 10, and missing in the headers of mingw-w64. */
+#define DISPOSITION_EX   ((FILE_INFORMATION_CLASS)64)
+#define RENAME_EX        ((FILE_INFORMATION_CLASS)65)
+#define DELETE_AS_POSIX  0x13u /* delete, POSIX semantics, ignore the read-only attribute */
+#define REPLACE_AS_POSIX 0x43u /* replace, POSIX semantics, ignore the read-only attribute */
+
+/* Unlike its Win32 wrapper, this call distinguishes an empty folder from an unplugged disk. */
+NTSTATUS NTAPI NtQueryDirectoryFile(HANDLE, HANDLE, PIO_APC_ROUTINE, PVOID, PIO_STATUS_BLOCK, PVOID,
+                                    ULONG, FILE_INFORMATION_CLASS, BOOLEAN, PUNICODE_STRING,
+                                    BOOLEAN);
+
+struct nt_listing {
+    _Alignas(8) uint8_t entries[16384];
+    const FILE_ID_BOTH_DIR_INFO *next; /* NULL: all entries have been returned */
+};
+
+/* Opens a link itself, not its target. */
+static HANDLE open_name(int dir, const char *path, ACCESS_MASK access, ULONG disposition,
+                        ULONG options)
+{
+    AUTO_PLACE place = { 0 };
+
+    if (nt_resolve(dir, path, 0, &place) != 0)
+        return NULL;
+    return nt_create(place.folder, place.name, access, disposition,
+                     options | FILE_OPEN_REPARSE_POINT);
+}
+
+int nt_mkdirat(void *self, int dir, const char *path, mode_t)
+{
+    AUTO_HANDLE folder =
+        open_name(dir, path, FILE_LIST_DIRECTORY, FILE_CREATE, FILE_DIRECTORY_FILE);
+    const int why = errno;
+    struct stat st;
+
+    if (folder != NULL)
+        return 0;
+    /* Callers create each folder of a path in turn. For a drive's root, Windows denies access. */
+    const bool exists =
+        why == EEXIST || strcmp(path, "/media") == 0 || nt_fstatat(self, dir, path, &st) == 0;
+    return nt_fail(exists ? EEXIST : why);
+}
+
+static bool is_unsupported(NTSTATUS status)
+{
+    return nt_status(status) != 0 && (errno == EINVAL || errno == EOPNOTSUPP);
+}
+
+static bool is_read_only(HANDLE handle)
+{
+    FILE_BASIC_INFO info;
+
+    return GetFileInformationByHandleEx(handle, FileBasicInfo, &info, sizeof info) &&
+           (info.FileAttributes & FILE_ATTRIBUTE_READONLY) != 0;
+}
+
+static NTSTATUS set_name(HANDLE handle, const struct nt_place *to, FILE_INFORMATION_CLASS how,
+                         ULONG flags)
+{
+    struct { /* FILE_RENAME_INFORMATION and FILE_LINK_INFORMATION */
+        ULONG flags;
+        HANDLE folder;
+        ULONG bytes;
+        wchar_t name[SL_NAME_MAX + 1];
+    } info = { flags, to->folder, (ULONG)(wcsnlen(to->name, SL_NAME_MAX) * sizeof(wchar_t)), L"" };
+    IO_STATUS_BLOCK io;
+
+    memcpy(info.name, to->name, info.bytes);
+    return NtSetInformationFile(handle, &io, &info, sizeof info, how);
+}
+
+int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to)
+{
+    AUTO_HANDLE source = open_name(dir_from, from, SYNCHRONIZE, FILE_OPEN, 0);
+    AUTO_PLACE target = { 0 };
+
+    if (source == NULL || nt_resolve(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
+        return -1;
+    return nt_status(set_name(source, &target, FileLinkInformation, 0));
+}
+
+/* Windows also denies a rename if the target is open, or a file below the folder that is moved. */
+static int explain_denial(HANDLE source, const struct nt_place *to)
+{
+    AUTO_HANDLE target = nt_create(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
+    struct stat st;
+
+    if (target == NULL)
+        return nt_stat(source, &st) == 0 && S_ISDIR(st.st_mode) ? EBUSY : EACCES;
+    if (nt_stat(target, &st) == 0 && S_ISDIR(st.st_mode))
+        return EISDIR;
+    return is_read_only(target) ? EACCES : EBUSY;
+}
+
+static int try_rename(HANDLE source, const struct nt_place *to, bool replace)
+{
+    NTSTATUS status = replace ? set_name(source, to, RENAME_EX, REPLACE_AS_POSIX) : 0;
+
+    if (!replace || is_unsupported(status))
+        status = set_name(source, to, FileRenameInformation, replace);
+    if (status == NT_DELETE_PENDING)
+        return nt_fail(EBUSY);
+    return status == NT_ACCESS_DENIED ? nt_fail(explain_denial(source, to)) : nt_status(status);
+}
+
+int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *to, bool replace)
+{
+    /* With the right to write, so that no scanner can come between the rename and the flush. */
+    AUTO_HANDLE source = open_name(dir_from, from, DELETE | FILE_APPEND_DATA, FILE_OPEN, 0);
+    AUTO_PLACE target = { 0 };
+
+    if (source == NULL && (errno == EACCES || errno == EISDIR))
+        source = open_name(dir_from, from, DELETE, FILE_OPEN, 0);
+    if (source == NULL || nt_resolve(dir_to, to, NT_RESOLVE_PARENT, &target) != 0)
+        return -1;
+    for (unsigned tries = 0; try_rename(source, &target, replace) != 0;)
+        if (errno != EBUSY || !nt_wait_for_scanner(&tries))
+            return -1;
+    /* On FAT, it is the flush of the file that writes its new name. */
+    return nt_flush(source) == 0 || errno == EINVAL ? 0 : -1;
+}
+
+static int try_delete(HANDLE handle)
+{
+    ULONG flags = DELETE_AS_POSIX;
+    BOOLEAN yes = TRUE;
+    IO_STATUS_BLOCK io;
+    NTSTATUS status = NtSetInformationFile(handle, &io, &flags, sizeof flags, DISPOSITION_EX);
+
+    if (is_unsupported(status))
+        status = NtSetInformationFile(handle, &io, &yes, sizeof yes, FileDispositionInformation);
+    if (status == NT_CANNOT_DELETE && !is_read_only(handle)) /* a program has mapped it */
+        return nt_fail(EBUSY);
+    return nt_status(status);
+}
+
+int nt_unlinkat(void *, int dir, const char *path, int flags)
+{
+    const bool folder = (flags & AT_REMOVEDIR) != 0;
+    AUTO_HANDLE handle = open_name(dir, path, DELETE, FILE_OPEN, 0);
+    struct stat st;
+
+    if (handle == NULL || nt_stat(handle, &st) != 0)
+        return -1;
+    if (S_ISDIR(st.st_mode) != folder) /* a junction counts as a link, not as a folder */
+        return nt_fail(folder ? ENOTDIR : EISDIR);
+    for (unsigned tries = 0; try_delete(handle) != 0;)
+        if (errno != EBUSY || !nt_wait_for_scanner(&tries))
+            return -1;
+    return 0;
+}
+
+static int take_entry(struct nt_listing *listing, struct sl_os_entry *ret)
+{
+    const FILE_ID_BOTH_DIR_INFO *entry = listing->next;
+    const void *after = (const uint8_t *)entry + entry->NextEntryOffset;
+
+    listing->next = entry->NextEntryOffset != 0 ? after : NULL;
+    ret->number = (uint64_t)entry->FileId.QuadPart;
+    ret->type = (entry->FileAttributes & FILE_ATTRIBUTE_DIRECTORY) != 0 ? DT_DIR : DT_REG;
+    if ((entry->FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0)
+        ret->type = DT_UNKNOWN;
+    return nt_from_wide(entry->FileName, entry->FileNameLength / sizeof(wchar_t), ret->name,
+                        sizeof ret->name);
+}
+
+ssize_t nt_list(void *, int fd, struct sl_os_entry *ret, size_t max)
+{
+    struct nt_file *folder = nt_file(fd);
+    size_t count = 0;
+
+    if (folder == NULL)
+        return -1;
+    if (folder->listing == NULL)
+        folder->listing = calloc(1, sizeof *folder->listing);
+    struct nt_listing *listing = folder->listing;
+    if (listing == NULL)
+        return nt_fail(ENOMEM);
+    /* It reads only while it has nothing to return, so that an error is never taken for the end. */
+    while (count < max && (count == 0 || listing->next != NULL)) {
+        if (listing->next == NULL) {
+            IO_STATUS_BLOCK io;
+            const NTSTATUS status = NtQueryDirectoryFile(
+                folder->handle, NULL, NULL, NULL, &io, listing->entries, sizeof listing->entries,
+                FileIdBothDirectoryInformation, FALSE, NULL, FALSE);
+            if (status == NT_NO_MORE_FILES ||
+                status == NT_NO_SUCH_FILE) /* an empty root has no "." */
+                return 0;
+            if (nt_status(status) != 0)
+                return -1;
+            listing->next = (const void *)listing->entries;
+        }
+        if (take_entry(listing, &ret[count]) < 0)
+            return -1;
+        if (strcmp(ret[count].name, ".") != 0 && strcmp(ret[count].name, "..") != 0)
+            count++;
+    }
+    return (ssize_t)count;
+}

@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Runs child processes on Windows. A child inherits its three standard streams and no other handle.
+ * A job object takes the place of the process group, and ends a running child if this process dies.
+ */
+#include "os_internal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <wchar.h>
+
+#define STREAMS        3
+#define STATUS_KILLED  137u /* as a shell reports SIGKILL */
+#define STATUS_CRASHED 139  /* and SIGSEGV */
+
+struct child {
+    struct child *next;
+    DWORD id;
+    HANDLE process, job;
+    HANDLE stop; /* the event that a Safelight process treats as Ctrl-C */
+};
+
+struct launch {
+    const wchar_t *program;
+    wchar_t *command_line;
+    DWORD flags;
+    HANDLE streams[STREAMS]; /* the child's ends */
+};
+
+static struct child *children;
+static SRWLOCK children_lock = SRWLOCK_INIT;
+
+/* ---- the list of children ---- */
+
+static void add_child(struct child *child)
+{
+    AcquireSRWLockExclusive(&children_lock);
+    child->next = children;
+    children = child;
+    ReleaseSRWLockExclusive(&children_lock);
+}
+
+static struct child *find_child(int id, bool remove)
+{
+    struct child **link = &children;
+
+    AcquireSRWLockExclusive(&children_lock);
+    while (*link != NULL && (*link)->id != (DWORD)id)
+        link = &(*link)->next;
+    struct child *child = *link;
+    if (child != NULL && remove)
+        *link = child->next;
+    ReleaseSRWLockExclusive(&children_lock);
+    return child;
+}
+
+static void free_child(struct child *child)
+{
+    nt_handle_clear(&child->process);
+    nt_handle_clear(&child->job);
+    nt_handle_clear(&child->stop);
+    free(child);
+}
+
+/* ---- starting ---- */
+
+/* Searches only PATH. Windows would first try the working folder, which may be a stranger's card.
+ * Batch files are refused, because cmd.exe would interpret their arguments. */
+static int find_program(const char *name, wchar_t ret[PATH_MAX])
+{
+    const wchar_t *folders = _wgetenv(L"PATH");
+    wchar_t wide[PATH_MAX];
+
+    if (strpbrk(name, "/\\") != NULL ? nt_full_path(name, wide) != 0
+                                     : nt_to_wide(sl_view_of(name), wide, PATH_MAX) < 0)
+        return -1;
+    if (wcschr(wide, L'\\') == NULL && (folders == NULL || folders[0] == L'\0'))
+        return nt_fail(ENOENT);
+    const DWORD len = SearchPathW(folders, wide, L".exe", PATH_MAX, ret, NULL);
+    if (len < 4 || len >= PATH_MAX)
+        return nt_fail(ENOENT);
+    return _wcsicmp(ret + len - 4, L".exe") == 0 ? 0 : nt_fail(ENOEXEC);
+}
+
+static int open_streams(const struct sl_os_start *how, HANDLE theirs[STREAMS], int ours[STREAMS])
+{
+    const bool piped[STREAMS] = { how->in, how->out, how->says };
+    const struct nt_file *errors = how->quiet || how->says ? NULL : nt_file(2);
+    HANDLE self = GetCurrentProcess();
+
+    if (errors != NULL &&
+        !DuplicateHandle(self, errors->handle, self, &theirs[2], 0, FALSE, DUPLICATE_SAME_ACCESS))
+        theirs[2] = NULL; /* this process has left its console */
+    for (int i = 0; i < STREAMS; i++) {
+        if (piped[i] && (ours[i] = nt_pipe(i == 0, &theirs[i])) < 0)
+            return -1;
+        if (theirs[i] == NULL)
+            theirs[i] = nt_create(NULL, NT_NULL_DEVICE, FILE_GENERIC_READ | FILE_GENERIC_WRITE,
+                                  FILE_OPEN, 0);
+        if (theirs[i] == NULL || nt_check(SetHandleInformation(theirs[i], HANDLE_FLAG_INHERIT,
+                                                               HANDLE_FLAG_INHERIT)) != 0)
+            return -1;
+    }
+    return 0;
+}
+
+static int create_suspended(struct launch *launch, PROCESS_INFORMATION *ret)
+{
+    uint64_t attributes[32];
+    SIZE_T size = sizeof attributes;
+    STARTUPINFOEXW startup = {
+        .StartupInfo = { .cb = sizeof startup,
+                         .dwFlags = STARTF_USESTDHANDLES,
+                         .hStdInput = launch->streams[0],
+                         .hStdOutput = launch->streams[1],
+                         .hStdError = launch->streams[2] },
+        .lpAttributeList = (void *)attributes,
+    };
+    const bool has_console = GetConsoleCP() != 0; /* otherwise each child would open a new one */
+    const DWORD flags = launch->flags | CREATE_SUSPENDED | EXTENDED_STARTUPINFO_PRESENT |
+                        (has_console ? 0 : DETACHED_PROCESS);
+
+    if (nt_check(InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size)) != 0)
+        return -1;
+    const int rc = nt_check(
+        UpdateProcThreadAttribute(startup.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST,
+                                  launch->streams, sizeof launch->streams, NULL, NULL) &&
+        CreateProcessW(launch->program, launch->command_line, NULL, NULL, TRUE, flags, NULL, NULL,
+                       &startup.StartupInfo, ret));
+    DeleteProcThreadAttributeList(startup.lpAttributeList);
+    return rc;
+}
+
+static bool set_job_limits(HANDLE job, DWORD flags)
+{
+    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = { .BasicLimitInformation.LimitFlags = flags };
+
+    return SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+}
+
+/* The job and the event exist before the child runs, so that no request to stop comes too early.
+ * Returns the process id. */
+static int spawn(struct launch *launch)
+{
+    struct child *child = calloc(1, sizeof *child);
+    PROCESS_INFORMATION created = { 0 };
+    char stop_name[48];
+
+    if (child == NULL || create_suspended(launch, &created) != 0) {
+        free(child);
+        return -1;
+    }
+    AUTO_HANDLE thread = created.hThread;
+    child->id = created.dwProcessId;
+    child->process = created.hProcess;
+    (void)snprintf(stop_name, sizeof stop_name, "Local\\safelight-stop-%lu", child->id);
+    child->stop = CreateEventA(NULL, TRUE, FALSE, stop_name);
+    child->job = child->stop != NULL ? CreateJobObjectW(NULL, NULL) : NULL;
+    if (nt_check(child->job != NULL &&
+                 set_job_limits(child->job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE) &&
+                 AssignProcessToJobObject(child->job, child->process) &&
+                 ResumeThread(thread) != (DWORD)-1) != 0) {
+        (void)TerminateProcess(child->process, STATUS_KILLED);
+        free_child(child);
+        return -1;
+    }
+    add_child(child);
+    return (int)child->id;
+}
+
+static int start(struct launch launch, const struct sl_os_start *how, struct sl_os_child *ret)
+{
+    int ours[STREAMS] = { -1, -1, -1 };
+    const int id = open_streams(how, launch.streams, ours) == 0 ? spawn(&launch) : -1;
+
+    for (int i = 0; i < STREAMS; i++) {
+        nt_handle_clear(&launch.streams[i]);
+        if (id < 0 && ours[i] >= 0)
+            (void)nt_close(NULL, ours[i]);
+    }
+    if (id < 0)
+        return -1;
+    *ret = (struct sl_os_child){ .id = id, .in = ours[0], .out = ours[1], .said = ours[2] };
+    return 0;
+}
+
+int nt_start(void *, const struct sl_os_start *how, struct sl_os_child *ret)
+{
+    wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
+
+    if (find_program(how->argv[0], program) != 0 || nt_command_line(how->argv, command_line) != 0)
+        return -1;
+    if (how->passes) /* only the sandbox for ffmpeg uses descriptor 3, and Windows has none */
+        return nt_fail(ENOSYS);
+    return start((struct launch){ .program = program,
+                                  .command_line = command_line,
+                                  .flags = CREATE_NEW_PROCESS_GROUP },
+                 how, ret);
+}
+
+/* ---- ending ---- */
+
+int nt_wait(void *, int id, unsigned ms)
+{
+    const struct child *child = find_child(id, false);
+    DWORD status = 0;
+
+    if (child == NULL)
+        return nt_fail(ECHILD);
+    if (WaitForSingleObject(child->process, ms) == WAIT_TIMEOUT)
+        return nt_fail(EAGAIN);
+    if (nt_check(GetExitCodeProcess(child->process, &status)) != 0)
+        return -1;
+    (void)set_job_limits(child->job,
+                         0); /* a browser or a password agent that it started lives on */
+    free_child(find_child(id, true));
+    return status <= INT_MAX ? (int)status : STATUS_CRASHED;
+}
+
+int nt_kill(void *, int id)
+{
+    const struct child *child = find_child(id, false);
+
+    return child == NULL ? nt_fail(ESRCH) : nt_check(TerminateJobObject(child->job, STATUS_KILLED));
+}
+
+int nt_interrupt(void *, int id)
+{
+    const struct child *child = find_child(id, false);
+
+    return child == NULL ? nt_fail(ESRCH) : nt_check(SetEvent(child->stop));
+}
+
+/* ---- running to completion ---- */
+
+/* Reads to the end even if `out` is full, so that the child does not block. */
+static bool capture(int fd, struct sl_buf *out)
+{
+    uint8_t piece[4096];
+    ssize_t got = 0;
+    bool fits = true;
+
+    while ((got = nt_read(NULL, fd, piece, sizeof piece)) > 0)
+        fits = fits && sl_buf_put(out, (struct sl_view){ piece, (size_t)got }, NULL) == SL_OK;
+    explicit_bzero(piece, sizeof piece); /* it may have been a passphrase */
+    (void)nt_close(NULL, fd);
+    return fits && got == 0;
+}
+
+int nt_run_command_line(const wchar_t *program, wchar_t *command_line, struct sl_buf *out)
+{
+    const struct sl_os_start how = { .out = out != NULL };
+    struct sl_os_child child;
+
+    if (start((struct launch){ .program = program, .command_line = command_line }, &how, &child) !=
+        0)
+        return -1;
+    const bool captured = out == NULL || capture(child.out, out);
+    const int status = nt_wait(NULL, child.id, SL_OS_FOR_EVER);
+    return captured ? status : nt_fail(EIO);
+}
+
+int nt_run(void *, const char *const *argv, struct sl_buf *out)
+{
+    wchar_t program[PATH_MAX], command_line[NT_COMMAND_LINE_MAX];
+
+    if (find_program(argv[0], program) != 0 || nt_command_line(argv, command_line) != 0)
+        return -1;
+    return nt_run_command_line(program, command_line, out);
+}

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The Windows implementation of the OS abstraction: its function table, the clocks, randomness and
+ * the settings of the process. It has been tested under Wine only, and claims no read as a proof.
+ */
+#include "os_internal.h"
+
+#include <psapi.h>
+#include <stdlib.h>
+
+#include "console.h"
+
+#define NS_PER_TICK   100u
+#define NS_PER_MS     1000000u
+#define CLOCK_SKEW_NS (50u * NS_PER_MS) /* the tick count advances in steps of about 16 ms */
+#define RANDOM_MAX    (1u << 20)
+
+/* RtlGenRandom. BCryptGenRandom has the same source, but needs one more DLL. */
+BOOLEAN NTAPI SystemFunction036(void *to, ULONG count);
+
+/* Otherwise a look at an empty card reader opens a dialog that asks for a disk. */
+__attribute__((constructor)) static void disable_error_dialogs(void)
+{
+    (void)SetErrorMode(GetErrorMode() | SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
+}
+
+static void nt_write_back(void *, int, off_t, size_t)
+{
+    /* The cache manager of Windows starts writing within a second, and takes no hint. */
+}
+
+static int nt_forget(void *, int, off_t, size_t)
+{
+    return nt_fail(EOPNOTSUPP); /* no call says which pages are cached */
+}
+
+static int nt_clock(void *, struct timespec *ret)
+{
+    FILETIME now;
+
+    GetSystemTimePreciseAsFileTime(&now);
+    *ret = nt_timespec((int64_t)now.dwHighDateTime << 32 | now.dwLowDateTime);
+    return 0;
+}
+
+static uint64_t nt_monotonic_ns(void *)
+{
+    ULONGLONG ticks = 0;
+
+    (void)QueryUnbiasedInterruptTime(&ticks);
+    return ticks * NS_PER_TICK;
+}
+
+/* In this order, a delay between the two readings cannot pass for a suspend. */
+static uint64_t nt_suspended_ns(void *self)
+{
+    const uint64_t all = GetTickCount64() * NS_PER_MS, awake = nt_monotonic_ns(self);
+
+    return all > awake + CLOCK_SKEW_NS ? all - awake : 0;
+}
+
+static void nt_sleep_ms(void *, unsigned ms)
+{
+    Sleep(ms);
+}
+
+static int nt_random(void *, void *to, size_t count)
+{
+    for (size_t done = 0; done < count; done += RANDOM_MAX)
+        if (!SystemFunction036((uint8_t *)to + done, (ULONG)min(count - done, RANDOM_MAX)))
+            return nt_fail(EIO);
+    return 0;
+}
+
+static LONG WINAPI end_without_report(EXCEPTION_POINTERS *crash)
+{
+    (void)TerminateProcess(GetCurrentProcess(), crash->ExceptionRecord->ExceptionCode);
+    return EXCEPTION_EXECUTE_HANDLER;
+}
+
+/* Windows Error Reporting would save the memory of a crashed process, and may send it away. Other
+ * processes keep only the rights to identify this one, to wait for it and to end it. */
+static int nt_no_dumps(void *)
+{
+    const DWORD rights = PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE;
+    union {
+        ACL head;
+        DWORD bytes[64];
+    } acl;
+    struct {
+        TOKEN_USER head;
+        uint8_t sid[SECURITY_MAX_SID_SIZE];
+    } user;
+    SECURITY_DESCRIPTOR security;
+    AUTO_HANDLE token = NULL;
+    DWORD len = 0;
+
+    (void)SetErrorMode(GetErrorMode() | SEM_NOGPFAULTERRORBOX);
+    (void)SetUnhandledExceptionFilter(end_without_report);
+    return nt_check(
+        OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &token) &&
+        GetTokenInformation(token, TokenUser, &user, sizeof user, &len) &&
+        InitializeAcl(&acl.head, sizeof acl, ACL_REVISION) &&
+        AddAccessAllowedAce(&acl.head, ACL_REVISION, rights, user.head.User.Sid) &&
+        InitializeSecurityDescriptor(&security, SECURITY_DESCRIPTOR_REVISION) &&
+        SetSecurityDescriptorDacl(&security, TRUE, &acl.head, FALSE) &&
+        SetKernelObjectSecurity(GetCurrentProcess(), DACL_SECURITY_INFORMATION, &security));
+}
+
+static uint64_t nt_peak_bytes(void *)
+{
+    PROCESS_MEMORY_COUNTERS counters = { 0 };
+
+    (void)GetProcessMemoryInfo(GetCurrentProcess(), &counters, sizeof counters);
+    return counters.PeakWorkingSetSize;
+}
+
+__attribute__((noreturn)) static void nt_exit(void *, int status)
+{
+    exit(status);
+}
+
+const struct sl_os *sl_os_real(void)
+{
+    static const struct sl_os real = {
+        .open = nt_open,
+        .close = nt_close,
+        .read = nt_read,
+        .write = nt_write,
+        .preadv = nt_preadv,
+        .pwritev = nt_pwritev,
+        .fsync = nt_fsync,
+        .syncfs = nt_syncfs,
+        .write_back = nt_write_back,
+        .fstat = nt_fstat,
+        .fstatat = nt_fstatat,
+        .ftruncate = nt_ftruncate,
+        .fchmod = nt_fchmod,
+        .futimens = nt_futimens,
+        .mkdirat = nt_mkdirat,
+        .linkat = nt_linkat,
+        .renameat = nt_renameat,
+        .unlinkat = nt_unlinkat,
+        .list = nt_list,
+        .lock = nt_lock,
+        .space = nt_space,
+        .forget = nt_forget,
+        .disk = nt_disk,
+        .volumes = nt_volumes,
+        .medium = nt_medium,
+        .removable = nt_removable,
+        .clock = nt_clock,
+        .monotonic_ns = nt_monotonic_ns,
+        .suspended_ns = nt_suspended_ns,
+        .sleep_ms = nt_sleep_ms,
+        .random = nt_random,
+        .run = nt_run,
+        .start = nt_start,
+        .wait = nt_wait,
+        .kill = nt_kill,
+        .interrupt = nt_interrupt,
+        .ask = sl_windows_ask,
+        .ready = nt_ready,
+        .no_dumps = nt_no_dumps,
+        .peak_bytes = nt_peak_bytes,
+        .exit = nt_exit,
+        .proves_nothing = true,
+    };
+    return &real;
+}
