@@ -56,14 +56,22 @@ def build_text(tools: CrossCompiler) -> str:
                       "gcc " + run(CC, "-dumpversion").strip(), *versions])
 
 
+def root_certificates() -> str:
+    """Debian's list as C, without what the administrator of this machine has added."""
+    files = sorted(pathlib.Path("/usr/share/ca-certificates/mozilla").iterdir())
+    lines = (f'"{line}\\n"\n' for file in files for line in file.read_text("ascii").splitlines())
+    return f"const char sl_root_certificates[] =\n{''.join(lines)};\n"
+
+
 def generated_files(tools: CrossCompiler) -> list[str]:
-    """The C that meson generates on Linux, and the translations."""
+    """The C that meson generates on Linux, the translations and the root certificates."""
     scripts: dict[str, list[str | pathlib.Path]] = {
         "make_window": [], "make_page": [TOP / "build-page"],
         "make_app_page": [TOP / "build-page/app.html"],
         "make_text": ["src/jobs/testimony/check.sh", "testimony/export_views.h",
                       "sl_record_check_sh"]}
     files = [tools.generate("generated/catalogues.c", catalogues.as_c()),
+             tools.generate("generated/roots.c", root_certificates()),
              tools.generate("generated/build.c",
                             f'const char sl_cli_build_text[] = "{build_text(tools)}";\n')]
     for script, arguments in scripts.items():

@@ -1,0 +1,135 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What windows/build puts into safelight.exe: its protections, translations, pages and libraries,
+and the errors for what it lacks. The Linux program gives the expected output."""
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import time
+
+from wine import EXE, LINUX, TOP, Wine, check, finish
+
+HOME = ["--home", "H:\\home"]
+CLIPS = {"Été.MOV": 1, "فیلم.mov": 2, "a🎬.mov": 3, "C0001.MP4": 11, "C0002.MP4": 100}
+
+
+def linux(w, *arguments, **options):
+    done = w.linux("--home", w.folder / "H/home", *arguments, **options)
+    assert done.code in (0, 7), done
+    return done
+
+
+def same(w, *arguments, **env):
+    ours, theirs = w.run(*HOME, *arguments, env=env), linux(w, *arguments, env=env)
+    check(ours.code == 0 and ours.out and ours.out == theirs.out,
+          f"as on Linux: {' '.join([*arguments, *env.values()])}", f"{ours}\n{theirs}")
+    return ours.out
+
+
+def protections(w):
+    header = subprocess.check_output(["x86_64-w64-mingw32-objdump", "-p", EXE], text=True)
+    check(all(flag in header for flag in ("HIGH_ENTROPY_VA", "DYNAMIC_BASE", "NX_COMPAT", "DIR64")),
+          "has DEP, and ASLR with its relocations")
+    content = EXE.read_bytes()
+    check(content[content.index(b"PE\0\0") + 8:][:4] == bytes(4) and bytes(TOP) not in content,
+          "contains neither the time nor the folder of its build")
+    check(b'level="asInvoker"' in content, "asks for no administrator")
+    done = w.run("--version")
+    check("tested under Wine only" in done.out, "--version calls it a preview", done)
+
+
+def production(w):
+    card = w.drive("K")
+    w.drive("H")
+    for name, size in CLIPS.items():
+        (card / name).write_bytes(os.urandom(size))
+    os.utime(card / "C0001.MP4", (-10**8, -10**8))
+    keepers = [f"--keeper={d}={w.drive(d)}/keeper,device={d}" for d in "ef"]
+    linux(w, "init", "film", "--no-passphrase", "--need=1", "--locker=camera", *keepers)
+    linux(w, "offload", card, "--roll", "A001")
+
+
+def text_and_dates(w):
+    listings = {same(w, "ls", LANGUAGE=name) for name in ("en", "fa_IR", "ar", "de:fr")}
+    check(len(listings) == 4, "the four languages differ", listings)
+    for zone in "Asia/Kabul", "America/Bogota":
+        same(w, "ls", "camera/A001", TZ=zone)
+    for pattern in "éT?.*", "a?.mov", "c000[!1].*", "*یل*":
+        same(w, "ls", pattern)
+    done = w.run("mount", env={"LANG": "fr_FR.UTF-8"})
+    check("ne fonctionne pas" in done.err, "follows the display language of Windows", done)
+
+
+def unavailable(w):
+    before = set(w.folder.glob("[EFHK]/**/*"))
+    offload = ["offload", "K:\\", "--roll", "A002"]
+    for command in (["keep", "serve"], ["mount", "K:\\"], ["record", "date"],
+                    [*offload, "--clear"], [*offload, "--proxies"],
+                    ["keeper", "add", "far=davs://127.0.0.1:1/film"]):
+        done = w.run(*HOME, "--json", *command, env={"LANGUAGE": "fr"})
+        check(done.code != 0 and done.json.get("error_kind") == "not-on-windows" and
+              "on Windows: " in done.json["error"], f"refuses {' '.join(command)}", done)
+    done = w.run("scrub", "K:\\C0001.MP4", "--out", "E:\\clean")
+    check(done.code != 0 and "Safelight on Linux" in done.err, "refuses scrub", done)
+    check(before == set(w.folder.glob("[EFHK]/**/*")), "  and has written nothing")
+
+
+def timestamps(w):
+    folder = w.drive("T")
+    (folder / "text").write_text("A summons came.\n")
+    added = linux(w, "--json", "record", "add", folder / "text").json["id"]
+    linux(w, "record", "sort", added, "--summary", folder / "text", "--heard=self", "--may=court")
+    server = w.spawn([sys.executable, TOP / "tests/servers/authority.py", folder, "berg", "tal"],
+                     stdin=subprocess.PIPE)
+    while not (folder / "authorities").exists() and server.poll() is None:
+        time.sleep(0.05)
+    shutil.copy(folder / "authorities", w.folder / "H/home")
+    linux(w, "record", "date")
+    linux(w, "record", "export", "--for=court", "--out", folder / "court")
+    ours = w.run("record", "verify", "T:\\court", env={"ROOTS": "T:\\root.pem"})
+    theirs = linux(w, "record", "verify", folder / "court", env={"ROOTS": f"{folder}/root.pem"})
+    check(ours.code == 0 and ours.out == theirs.out, "verifies timestamps", f"{ours}\n{theirs}")
+    (w.stick / "usr/local/ssl").mkdir(parents=True)
+    shutil.copy(folder / "root.pem", w.stick / "usr/local/ssl/cert.pem")
+    ours = w.run("record", "verify", "T:\\court")
+    theirs = w.linux("record", "verify", folder / "court")
+    check((ours.code, ours.out) == (4, theirs.out), "  and trusts no root that is on the stick",
+          f"{ours}\n{theirs}")
+
+
+def remote_keeper(w):
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        address = free.getsockname()
+    root, place = w.folder / "server", f"127.0.0.1:{address[1]}"
+    invitation = w.folder / "invitation"
+    invitation.write_text(linux(w, "keep", "invite", "--root", root, "--address", place).out)
+    server = w.spawn([LINUX, "keep", "--root", root, "--listen", place])
+    while server.poll() is None:
+        with socket.socket() as probe:
+            if probe.connect_ex(address) == 0:
+                break
+        time.sleep(0.05)
+    linux(w, "keeper", "add", f"far=@{invitation}")
+    (w.drive("L") / "clip.mov").write_bytes(clip := os.urandom(5000))
+    done = w.run(*HOME, "offload", "L:\\", "--roll", "B001", timeout=60)
+    check(done.code == 7 and "cannot reach servers" in done.err,
+          "offloads to the folders of a production that also has a server", done)
+    done = w.run(*HOME, "restore", "camera/B001", "K:\\out", timeout=60)
+    check(done.code == 0 and (w.folder / "K/out/clip.mov").read_bytes() == clip,
+          "  and restores from them", done)
+
+
+def app_page(w):
+    done = w.run("app", "--out", "K:\\windows.html")
+    linux(w, "app", "--out", w.folder / "K/linux.html")
+    pages = [page.read_bytes() for page in w.folder.glob("K/*.html")]
+    check(len(pages) == 2 and pages[0] == pages[1], "writes the same app page", done)
+
+
+with Wine() as wine:
+    for part in (protections, production, text_and_dates, unavailable, app_page, timestamps,
+                 remote_keeper):
+        part(wine)
+finish()
