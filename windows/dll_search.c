@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps Windows from loading a DLL from the program's folder: others can write to a USB stick. make_exe.py checks the DLLs that are loaded before this code runs.
+ * Keeps Windows from loading a DLL from the program's folder: others can write to a USB stick.
+ * make_exe.py checks the DLLs that are loaded before this code runs.
  */
 #include <winsock2.h>
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Aligned memory that free() accepts, which msvcrt does not have.
+ * Aligned memory that free() accepts, which msvcrt does not have, and the limit on locked memory.
  */
 #include <sys/mman.h>
 #include <windows.h>
 
 #define REGION_ALIGNMENT 65536u /* of VirtualAlloc() */
+#define LOCKED_BYTES     (16u << 20)
 
 /* Callers ask for more than REGION_ALIGNMENT only to get Linux's huge pages. */
 void *aligned_alloc(size_t, size_t bytes)
@@ -39,4 +40,11 @@ int madvise(void *at, size_t bytes, int advice)
     }
     (void)VirtualUnlock(at, bytes); /* takes pages that are not locked out of the working set */
     return 0;
+}
+
+/* A process may lock only its minimum working set, which is 200 KiB until it asks for more. Every
+ * user may ask. If Windows refuses, the command warns that keys may be swapped to disk. */
+__attribute__((constructor)) static void allow_locked_memory(void)
+{
+    (void)SetProcessWorkingSetSize(GetCurrentProcess(), LOCKED_BYTES, 2 * LOCKED_BYTES);
 }

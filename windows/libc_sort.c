@@ -16,7 +16,8 @@ static int context_first(void *comparison, const void *a, const void *b)
     return c->compare(a, b, c->context);
 }
 
-void qsort_r(void *base, size_t count, size_t size, int (*compare)(const void *, const void *, void *), void *context)
+void qsort_r(void *base, size_t count, size_t size,
+             int (*compare)(const void *, const void *, void *), void *context)
 {
     if (count > 1)
         qsort_s(base, count, size, context_first, &(struct comparison){ compare, context });

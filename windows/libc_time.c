@@ -56,10 +56,12 @@ size_t __wrap_strftime(char *to, size_t size, const char *format, const struct t
 }
 
 /* pipeline/threads.c gives a deadline on the monotonic clock, which winpthreads does not have. */
-int __wrap_pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex, const struct timespec *deadline)
+int __wrap_pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
+                                  const struct timespec *deadline)
 {
     const struct sl_os *os = sl_os_real();
-    const int64_t ns = deadline->tv_sec * NS_PER_SECOND + deadline->tv_nsec - (int64_t)os->monotonic_ns(os->self);
+    const int64_t ns =
+        deadline->tv_sec * NS_PER_SECOND + deadline->tv_nsec - (int64_t)os->monotonic_ns(os->self);
     const struct timespec left = { ns / NS_PER_SECOND, (long)(ns % NS_PER_SECOND) };
 
     return ns > 0 ? pthread_cond_timedwait_relative_np(condition, mutex, &left) : ETIMEDOUT;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The root certificates against which timestamps are verified: Debian's list, embedded by the build.
- * OpenSSL would read \usr\local\ssl on the current drive, which anyone can create. The list of
- * Windows is incomplete offline, because it downloads each root when first needed.
+ * The root certificates against which timestamps are verified: Debian's list, embedded by the
+ * build. OpenSSL would read \usr\local\ssl on the current drive, which anyone can create. The list
+ * of Windows is incomplete offline, because it downloads each root when first needed.
  */
 #include <openssl/err.h>
 #include <openssl/pem.h>

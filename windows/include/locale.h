@@ -9,6 +9,6 @@
 typedef const char *locale_t; /* its name */
 
 #define newlocale(categories, name, base) (name)
-#define freelocale(locale) ((void)(locale))
+#define freelocale(locale)                ((void)(locale))
 
 locale_t uselocale(locale_t locale);

@@ -7,4 +7,4 @@
 #include_next <malloc.h>
 
 #define mallopt(setting, value) ((void)(value), 0)
-#define malloc_trim(bytes) 0
+#define malloc_trim(bytes)      0

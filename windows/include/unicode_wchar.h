@@ -12,7 +12,8 @@
 
 static inline int utf8_mbtowc(int32_t *ret, const char *text, size_t len)
 {
-    const ptrdiff_t used = utf8proc_iterate((const uint8_t *)text, (ptrdiff_t)strnlen(text, len), ret);
+    const ptrdiff_t used =
+        utf8proc_iterate((const uint8_t *)text, (ptrdiff_t)strnlen(text, len), ret);
 
     return used > 0 ? (int)used : -1;
 }
@@ -24,11 +25,11 @@ static inline int32_t unicode_towupper(int32_t point)
 }
 
 #undef MB_CUR_MAX
-#define MB_CUR_MAX 4
-#define wchar_t int32_t
-#define wint_t int32_t
-#define mbtowc utf8_mbtowc
-#define wcwidth utf8proc_charwidth
-#define towlower utf8proc_tolower
-#define towupper unicode_towupper
+#define MB_CUR_MAX                4
+#define wchar_t                   int32_t
+#define wint_t                    int32_t
+#define mbtowc                    utf8_mbtowc
+#define wcwidth                   utf8proc_charwidth
+#define towlower                  utf8proc_tolower
+#define towupper                  unicode_towupper
 #define towupper_l(point, locale) unicode_towupper(point)

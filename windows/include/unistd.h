@@ -6,5 +6,5 @@
 
 #include_next <unistd.h>
 
-#define getuid() 1000u
+#define getuid()  1000u
 #define geteuid() 1000u

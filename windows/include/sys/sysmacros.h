@@ -4,6 +4,6 @@
  */
 #pragma once
 
-#define major(device) ((unsigned)((device) >> 32))
-#define minor(device) ((unsigned)(device))
+#define major(device)      ((unsigned)((device) >> 32))
+#define minor(device)      ((unsigned)(device))
 #define makedev(high, low) ((dev_t)(high) << 32 | (unsigned)(low))
