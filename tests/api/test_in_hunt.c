@@ -680,6 +680,8 @@ static void safe__is_never_said_wrongly(void)
     CHECK(few || safe_there * 2 >= daemons);
 }
 
+#include "api/hunt_windows.h"
+
 int main(void)
 {
     /* Packs come and go by the thousand: their memory is kept, and no page cleared again. */
@@ -689,6 +691,7 @@ int main(void)
         CASE(production__is_founded_once),
         CASE(safe__is_not_said_by_a_home_that_went_away),
         CASE(safe__is_never_said_wrongly),
+        CASE(safe__is_not_said_on_windows_and_is_true_when_linux_continues),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -99,6 +99,15 @@ static void second_partition__withholds_the_verdict(void)
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("partition"));
 }
 
+static void keeper_on_the_disk_of_the_home__is_warned_of(void)
+{
+    desk_reset();
+    memcpy(desk.m.disks[1].device, desk.m.disks[HOME].device, sizeof desk.m.disks[1].device);
+    desk.user.built_in = 1u << 1;
+    (void)desk_offload("A001");
+    CHECK(world_said(&desk.w, "do not unplug the disk of keeper 'k2'") && desk.v.proved == 3);
+}
+
 static void add_drive_letters(void)
 {
     static const char mounts[] = "36 35 8:17 / /media/F rw - exfat F rw\n"
@@ -332,6 +341,7 @@ int main(void)
         CASE(plain_offload_to_too_few__is_not_called_copied),
         CASE(roll_that_linux_proved__is_not_called_safe),
         CASE(second_partition__withholds_the_verdict),
+        CASE(keeper_on_the_disk_of_the_home__is_warned_of),
         CASE(card_under_another_letter__is_found_but_a_copy_is_not_taken_for_it),
         CASE(system_folder_that_appears_at_any_time__does_not_block),
         CASE(repair_new_keeper_and_new_locker__work_and_say_what_is_unproved),

@@ -5,6 +5,7 @@
  *
  * - Flushing a folder does nothing. Flushing a file also writes the folders above it, and windows/
  *   flushes each file again after its rename. That is assumed to make the old name vanish too.
+ *   windows/ also flushes the volume's root in place of a folder; the model does not rely on that.
  * - There are no hard links, names ignore case, and a rename changes a file's number.
  * - An open file is not replaced, and keeps its name until it is closed. A folder is not renamed
  *   while it or anything in it is open.

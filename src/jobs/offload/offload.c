@@ -447,6 +447,7 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
     sl_show_goes_on(o);
     SL_TRY(sl_looks_at_keepers(o, found, err));
     SL_TRY(sl_unplug_want_keepers(o, err));
+    sl_unplug_warn_of_home(o);
     sl_offload_tell_memory(o);
     SL_TRY(start_lanes(o, err));
     SL_TRY(draw_session(o, err));

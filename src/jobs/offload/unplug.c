@@ -158,6 +158,27 @@ sl_rc sl_unplug_begin(struct offload *o, struct sl_err *err)
     return o->stopped ? not_started(err) : SL_OK;
 }
 
+void sl_unplug_warn_of_home(const struct offload *o)
+{
+    SL_AUTO_FD home = { o->os, -1 };
+    char disk[SL_OS_DISK_TEXT] = "", text[600];
+
+    if (o->unplug == NULL || !o->os->proves_nothing ||
+        sl_home_folder(o->in->home, o->in->vault, "state", &home.fd, NULL) != SL_OK ||
+        o->os->disk(o->os->self, home.fd, disk) != 0 || disk[0] == '\0')
+        return;
+    for (size_t i = 0; i < o->seat_count; i++) {
+        if (strcmp(o->seats[i].lane.where.disk, disk) != 0)
+            continue;
+        (void)snprintf(
+            text, sizeof text,
+            _("do not unplug the disk of keeper '%s': the key folder is on it. For this keeper to "
+              "count, move Safelight and its key folder to a separate USB stick"),
+            o->seats[i].info->alias);
+        o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+    }
+}
+
 /* ---- while copying ---- */
 
 sl_rc sl_unplug_want_keepers(struct offload *o, struct sl_err *err)

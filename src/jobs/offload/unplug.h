@@ -57,6 +57,8 @@ struct sl_unplug_answer sl_unplug_show(const struct offload *o, enum sl_unplug_s
                                        uint32_t seats, bool again);
 /* Asks what the program cannot know about the card (PAGE-8), and whether to start. */
 sl_rc sl_unplug_begin(struct offload *o, struct sl_err *err);
+/* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
+void sl_unplug_warn_of_home(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
 sl_rc sl_unplug_want_keepers(struct offload *o, struct sl_err *err);
 /* Replace the usual facts about the card, and about one keeper, with what the steps showed. */
