@@ -15,12 +15,12 @@ WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volum
           "standard_streams.js", "file_calls.js", "threads.js", "worker.js"]
 # What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
 LEFT_OUT = re.compile(r"""
-    /(ssh|httpd|keepd|mount|rehearse|web)/ | /net/(?!address|detect_suspend)
+    /(ssh|httpd|keepd|mount|rehearse|disktest|web)/ | /net/(?!address|detect_suspend)
   | /base/os_(real|programs|storage|volumes)\.c
   | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
              |rsa|timestamp|tls_pin)\.c
   | /card/xxh128_avx2\.c | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
-  | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
+  | /cli/rehearse_disks\.c | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
              libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]
 FLAGS = ["-Os", "-mbulk-memory", "-include", f"{FOLDER}/include/page_libc.h"]

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * safelight rehearse: simulates a production and two raids on this machine, with sample footage.
+ * With --disks it tests the user's own disks instead.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/rehearse_disks.h"
 
 #define CLIP_MB_MAX 100000u
 
@@ -12,6 +14,7 @@ const char *sl_cli_rehearse_page(void)
     return _("simulate a production and two raids on this machine\n"
              "\n"
              "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep]\n"
+             "       safelight rehearse --disks [FOLDER...] [--dir DIR] [--dry-run]\n"
              "\n"
              "Creates a production with five folders as keepers (any three can restore it), an\n"
              "administrator, three trustees (any two can unlock a locker), an editor and a\n"
@@ -23,22 +26,37 @@ const char *sl_cli_rehearse_page(void)
              "      --card DIR   use a copy of this card; the card is only read\n"
              "      --dir DIR    work in DIR (default: a folder in $TMPDIR or /var/tmp)\n"
              "      --keep       do not remove the folder at the end\n"
-             "      --clip-mb N  size of the one large clip in MB (default: 300)\n");
+             "      --clip-mb N  size of the one large clip in MB (default: 300)\n"
+             "\n"
+             "With --disks it tests your own disks and card reader instead. It only reads a\n"
+             "camera card. It saves a report without names in the current folder, or in DIR.\n"
+             "\n"
+             "      --disks      test each FOLDER's disk (default: ask which disks)\n"
+             "      --dry-run    with --disks: show what would be tested; write nothing\n");
 }
 
 sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_rehearse job = { .tmp = c->tmp };
     struct sl_verdict_line card = { 0 };
+    bool disks = false, dry_run = false;
     const struct sl_cli_option own[] = {
         { "card", .word = &job.card },
         { "dir", .word = &job.dir },
         { "keep", .yes = &job.keep },
         { "clip-mb", .number = &job.clip_mb, .most = CLIP_MB_MAX },
+        { "disks", .yes = &disks },
+        { "dry-run", .yes = &dry_run },
         { 0 },
     };
 
     SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_fits(job.card != NULL, !disks, "--card", "--disks", err));
+    SL_TRY(sl_cli_fits(job.keep, !disks, "--keep", "--disks", err));
+    if (disks)
+        return sl_cli_rehearse_disks(c, job.dir != NULL ? job.dir : ".", job.clip_mb, dry_run, err);
+    if (dry_run)
+        return sl_fail(err, SL_E_USAGE, _("--dry-run needs --disks"));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (job.card != NULL) { /* a real one, of which nothing was kept */
         sl_verdict_line_add(&card, job.card, false);

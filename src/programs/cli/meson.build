@@ -94,6 +94,7 @@ sources = files(
   'record_verify.c',
   'recovery.c',
   'recovery_phrase.c',
+  'rehearse_disks.c',
   'release_film.c',
   'request_text.c',
   'signals.c',

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The disk test's probes on Linux: O_DIRECT, and the kernel's statistics for each block device.
+ */
+#include "disktest/probes.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/sysmacros.h>
+
+#include "base/file_system.h"
+
+#define LINE_BYTES   256u
+#define SECTOR_BYTES 512u /* the unit of the statistics, whatever the disk's own sectors are */
+
+static ssize_t read_unbuffered(const struct sl_os *os, int fd, void *to, size_t count, off_t at)
+{
+    const struct iovec piece = { to, count };
+    char path[40];
+
+    (void)snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
+    int direct = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECT | O_NOATIME, 0, 0);
+    if (direct < 0 && errno == EPERM) /* only the owner may use O_NOATIME */
+        direct = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECT, 0, 0);
+    if (direct < 0) {
+        errno = ENOTSUP;
+        return -1;
+    }
+    const ssize_t got = os->preadv(os->self, direct, &piece, 1, at);
+    const int cause = errno;
+    (void)os->close(os->self, direct);
+    errno = cause;
+    return got;
+}
+
+static bool read_line(const struct sl_os *os, const char *path, char ret[LINE_BYTES])
+{
+    SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
+    const ssize_t got = file.fd < 0 ? -1 : os->read(os->self, file.fd, ret, LINE_BYTES - 1);
+
+    ret[got > 0 ? got : 0] = '\0';
+    return got > 0;
+}
+
+static bool bytes_read(const struct sl_os *os, int fd, uint64_t *ret)
+{
+    struct sl_os_space space = { 0 };
+    struct stat st;
+    char path[64], line[LINE_BYTES];
+
+    if (os->fstat(os->self, fd, &st) != 0)
+        return false;
+    dev_t device = st.st_dev;
+    /* Btrfs gives its files the number of no real device. */
+    if (major(device) == 0 && os->space(os->self, fd, &space) == 0 &&
+        os->fstatat(os->self, SL_OS_CWD, space.device, &st) == 0 && S_ISBLK(st.st_mode))
+        device = st.st_rdev;
+    (void)snprintf(path, sizeof path, "/sys/dev/block/%u:%u/stat", major(device), minor(device));
+    if (!read_line(os, path, line))
+        return false;
+    struct sl_view rest = sl_view_of(line);
+    for (unsigned column = 0; rest.len > 0;) {
+        const struct sl_view number = sl_view_until(&rest, ' ');
+        if (number.len > 0 && ++column == 3) { /* sectors read */
+            *ret = sl_view_number(number) * SECTOR_BYTES;
+            return true;
+        }
+    }
+    return false;
+}
+
+static void file_system(const struct sl_os *os, int fd, char ret[SL_DISK_PROBE_TEXT])
+{
+    struct sl_os_space space = { 0 };
+    struct sl_file_system found = { 0 };
+
+    if (os->space(os->self, fd, &space) == 0)
+        sl_file_system_on(os, space.device, &found);
+    (void)snprintf(ret, SL_DISK_PROBE_TEXT, "%s", found.type);
+}
+
+/* Whoever builds a kernel can append any name to its number. */
+static void system_version(const struct sl_os *os, char ret[SL_DISK_PROBE_TEXT])
+{
+    char line[LINE_BYTES];
+
+    (void)read_line(os, "/proc/sys/kernel/osrelease", line);
+    line[strspn(line, "0123456789.")] = '\0';
+    (void)snprintf(ret, SL_DISK_PROBE_TEXT, "Linux %.20s", line);
+}
+
+const struct sl_disk_probes *sl_disk_probes_real(void)
+{
+    static const struct sl_disk_probes probes = { read_unbuffered, bytes_read, file_system,
+                                                  system_version };
+
+    return &probes;
+}
