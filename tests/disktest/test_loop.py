@@ -10,6 +10,7 @@ import re
 import select
 import signal
 import socket
+import stat
 import struct
 import subprocess
 import sys
@@ -21,6 +22,7 @@ EXT4_SHUTDOWN, WITHOUT_FLUSH = 0x8004587D, 2
 SERIAL = "ca9a4100-1111-2222-3333-444444444444"
 COMMAND = [os.environ["SAFELIGHT"], "rehearse", "--disks", "--clip-mb", "8"]
 STICK, RENAMED = Path("/media/canary-user/CANARY"), Path("/media/canary-user/CANARY1")
+NODE = Path("/media/canary-device")
 results = []
 
 
@@ -33,7 +35,19 @@ def check(good, name, detail=""):
 
 def mount(folder):
     folder.mkdir(parents=True)
-    subprocess.run(["mount", "-o", "loop", "stick.img", folder], check=True)
+    subprocess.run(["mount", "-t", "ext4", NODE, folder], check=True)
+
+
+def describe_as_usb():
+    """An image is never offered for the pull test, so this gives it a stick's entry in sysfs."""
+    number = f"{os.major(NODE.stat().st_rdev)}:{os.minor(NODE.stat().st_rdev)}"
+    disk, index = Path("sys/devices/usb1/block/sdz").absolute(), Path("sys/dev/block")
+    (disk / "slaves").mkdir(parents=True)
+    (disk / "removable").write_text("1\n")
+    (disk / "stat").symlink_to(Path("/sys/dev/block", number, "stat").resolve())
+    index.mkdir(parents=True)
+    (index / number).symlink_to(disk)
+    subprocess.run(["mount", "--bind", index, "/sys/dev/block"], check=True)
 
 
 def pull():
@@ -72,13 +86,12 @@ def without_terminal():
     check(run()["exit"] == 2, "no disk is chosen without a terminal")
     check(run(STICK, "missing")["exit"] == 3, "a missing folder is refused")
     plan = run("--dry-run", STICK, ".")
-    check(len({d["physical_disk"] for d in plan["disks"]}) == 1 and not plan["disks"][1]["spare"],
+    check(len({d["physical_disk"] for d in plan["disks"]}) == 1 and not plan["disks"][0]["spare"],
           "an image and the disk that holds it are one disk", plan)
     done = run(STICK)
     checks = done["disks"][0]["checks"]
     check(all(checks[name] == "passed" for name in
               "create flush rename lock read-back unaligned remove".split()), "ext4 passes", done)
-    check(checks["pull"] == "skipped", "a yes from a pipe starts no pull test")
     check(checks["unbuffered"] == "unknown" and done["exit"] == 1,
           "the cache below a loop device is not a pass", done)
     report = Path(done["report"]).read_text()
@@ -89,6 +102,11 @@ def without_terminal():
 
 
 def at_terminal():
+    piped = subprocess.run([*COMMAND, STICK, "--dir", "sys"], input="yes\n", text=True,
+                           capture_output=True)
+    check("check pull: skipped" in Path("sys/disk-test.txt").read_text(),
+          "a yes from a pipe starts no pull test", piped)
+
     t = Terminal(STICK)
     t.expect("press Enter to skip", "\n")
     t.expect("disk-test-2.txt")
@@ -128,8 +146,13 @@ with tempfile.TemporaryDirectory(prefix="canary-", dir="/var/tmp") as work:
     os.chdir(work)
     subprocess.run(["mkfs.ext4", "-q", "-L", "CANARY", "-U", SERIAL, "stick.img", "64M"],
                    check=True, stdout=subprocess.DEVNULL)
-    mount(STICK)
-    without_terminal()
-    at_terminal()
+    loop = subprocess.check_output(["losetup", "--find", "--show", "stick.img"], text=True).strip()
+    with open(loop, "rb"):
+        subprocess.run(["losetup", "--detach", loop], check=True)  # takes effect when we exit
+        os.mknod(NODE, stat.S_IFBLK | 0o600, os.stat(loop).st_rdev)
+        mount(STICK)
+        without_terminal()
+        describe_as_usb()
+        at_terminal()
 print(f"1..{len(results)}")
 sys.exit(not all(results))

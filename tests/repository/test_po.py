@@ -32,6 +32,7 @@ DECIDING = (
     "src/programs/cli/record_add.c", "src/programs/cli/record_show.c",
     "src/programs/cli/record_sort.c", "src/programs/cli/recovery.c",
     "src/programs/cli/release_film.c", "src/programs/cli/request_text.c",
+    "src/programs/cli/rehearse_disks.c", "src/programs/disktest/",
     "src/programs/cli/signals.c", "src/programs/cli/text_to_sign.c",
     "src/programs/cli/unplug_prompt.c", "src/programs/cli/verdict.c",
     "src/programs/web/", "src/storage/home/home.c", "src/storage/home/kit.c",

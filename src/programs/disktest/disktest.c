@@ -31,6 +31,17 @@ static const char *known_file_system(const char *type)
     return "unknown";
 }
 
+/* An empty container file or logical volume may be on a disk that is not empty. */
+static bool is_container(const char *device)
+{
+    static const char *const prefixes[] = { "/dev/loop", "/dev/mapper/", "/dev/dm-", "/dev/md" };
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        if (strncmp(device, prefixes[i], strlen(prefixes[i])) == 0)
+            return true;
+    return false;
+}
+
 /* Opens the disk and describes it, without writing. */
 static sl_rc inspect(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT],
                      struct sl_disk_contents *contents, struct sl_err *err)
@@ -60,11 +71,7 @@ static sl_rc inspect(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT],
     f->removable = space.unplugs || (os->medium(os->self, fd, &medium) == 0 && medium.card);
     f->lower_cache = space.cached_below || space.in_memory;
     f->only_read = contents->footage || space.read_only;
-    /* An empty container file or logical volume may be on a disk that is not empty. */
-    const bool contained = space.unplugs && (strncmp(space.device, "/dev/loop", 9) == 0 ||
-                                             strncmp(space.device, "/dev/mapper/", 12) == 0 ||
-                                             strncmp(space.device, "/dev/dm-", 8) == 0);
-    f->spare = f->removable && !f->only_read && !contained && contents->is_root &&
+    f->spare = f->removable && !f->only_read && !is_container(space.device) && contents->is_root &&
                contents->empty && (partitions == 0 || partitions == 1);
     if (!f->only_read && space.free_bytes < needed)
         return SL_FAIL_AS("disk-full", err, SL_E_SYSTEM,
