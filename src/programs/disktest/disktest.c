@@ -69,6 +69,8 @@ static sl_rc inspect(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT],
     f->results[SL_DISK_PARTITIONS] = partitions >= 0 ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->partitions = partitions > 0 ? (unsigned)partitions : 0;
     f->removable = space.unplugs || (os->medium(os->self, fd, &medium) == 0 && medium.card);
+    if (partitions == 0 && !f->removable) /* those of a built-in disk are never listed */
+        f->results[SL_DISK_PARTITIONS] = SL_DISK_SKIPPED;
     f->lower_cache = space.cached_below || space.in_memory;
     f->only_read = contents->footage || space.read_only;
     f->spare = f->removable && !f->only_read && !is_container(space.device) && contents->is_root &&
