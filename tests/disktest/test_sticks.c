@@ -33,6 +33,7 @@ enum fault {
     TWO_PARTITIONS,
     PARTITIONS_UNKNOWN,
     CONTAINER,
+    HOLDS_WINDOWS,
     FULL,
     USER_REFUSES,
     USER_ADDS_KEY,
@@ -94,6 +95,7 @@ static int fake_space(void *self, int fd, struct sl_os_space *ret)
 {
     (void)self, (void)fd;
     *ret = (struct sl_os_space){ .free_bytes = world.fault == FULL ? 1u << 20 : 20u << 20,
+                                 .windows = world.fault == HOLDS_WINDOWS,
                                  .unplugs = world.fault != BUILT_IN,
                                  .cached_below = world.fault == LOWER_CACHE };
     (void)snprintf(ret->device, sizeof ret->device, "/dev/%s",
@@ -113,6 +115,8 @@ static ssize_t fake_volumes(void *self, int fd, struct sl_os_volume *ret, size_t
 {
     (void)self, (void)fd, (void)room;
     ret[0] = ret[1] = (struct sl_os_volume){ .name = "CANARY1" };
+    if (world.fault == HOLDS_WINDOWS)
+        return 0;
     return world.fault == PARTITIONS_UNKNOWN ? -1 : world.fault == TWO_PARTITIONS ? 2 : 1;
 }
 
@@ -284,8 +288,9 @@ static void each_fault__is_found_and_never_passes(void)
 
 static void pull__needs_a_yes_and_a_spare_stick(void)
 {
-    static const enum fault faults[] = { BUILT_IN,  TWO_PARTITIONS, PARTITIONS_UNKNOWN,
-                                         CONTAINER, USER_REFUSES,   USER_ADDS_KEY };
+    static const enum fault faults[] = { HOLDS_WINDOWS,      BUILT_IN,  TWO_PARTITIONS,
+                                         PARTITIONS_UNKNOWN, CONTAINER, USER_REFUSES,
+                                         USER_ADDS_KEY };
 
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
         begin(faults[i]);

@@ -73,8 +73,10 @@ static sl_rc inspect(struct sl_disk_work *w, char devices[SL_OS_DISK_TEXT],
         f->results[SL_DISK_PARTITIONS] = SL_DISK_SKIPPED;
     f->lower_cache = space.cached_below || space.in_memory;
     f->only_read = contents->footage || space.read_only;
+    /* On Windows, the disk that holds the system lists no partitions even if it is removable. */
+    const bool alone = partitions == 1 || (partitions == 0 && !space.windows);
     f->spare = f->removable && !f->only_read && !is_container(space.device) && contents->is_root &&
-               contents->empty && (partitions == 0 || partitions == 1);
+               contents->empty && alone;
     if (!f->only_read && space.free_bytes < needed)
         return SL_FAIL_AS("disk-full", err, SL_E_SYSTEM,
                           _("'%s' has %s free, but the test needs %s\n"
