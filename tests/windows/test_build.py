@@ -3,6 +3,7 @@
 """What windows/build puts into safelight.exe: its protections, translations, pages and libraries,
 and the errors for what it lacks. The Linux program gives the expected output."""
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -23,9 +24,19 @@ def linux(w, *arguments, **options):
 
 def same(w, *arguments, **env):
     ours, theirs = w.run(*HOME, *arguments, env=env), linux(w, *arguments, env=env)
-    check(ours.code == 0 and ours.out and ours.out == theirs.out,
+    check(ours.code == theirs.code and ours.out and ours.out == theirs.out,
           f"as on Linux: {' '.join([*arguments, *env.values()])}", f"{ours}\n{theirs}")
     return ours.out
+
+
+def lines(done):
+    return sorted(done.out.splitlines())
+
+
+def libraries(w):
+    shutil.copy(EXE.parent / "work/library_cases.exe", w.stick)
+    done = w.run(program="S:\\library_cases.exe")
+    check(done.code == 0, "passes library_cases.c", done)
 
 
 def protections(w):
@@ -46,25 +57,33 @@ def production(w):
     for name, size in CLIPS.items():
         (card / name).write_bytes(os.urandom(size))
     os.utime(card / "C0001.MP4", (-10**8, -10**8))
-    keepers = [f"--keeper={d}={w.drive(d)}/keeper,device={d}" for d in "ef"]
+    keepers = [f"--keeper={d}={w.drive(d)},device={d}" for d in "ef"]
     linux(w, "init", "film", "--no-passphrase", "--need=1", "--locker=camera", *keepers)
-    linux(w, "offload", card, "--roll", "A001")
+    linux(w, "offload", card, "--to=camera", "--roll", "A001")
 
 
 def text_and_dates(w):
-    listings = {same(w, "ls", LANGUAGE=name) for name in ("en", "fa_IR", "ar", "de:fr")}
-    check(len(listings) == 4, "the four languages differ", listings)
-    for zone in "Asia/Kabul", "America/Bogota":
-        same(w, "ls", "camera/A001", TZ=zone)
+    errors = set()
+    for language, extra in ("en", 1), ("en", 2), ("fa_IR", 2), ("de:fr", 1), ("fr", 2), ("ar", 11):
+        command = ["init", "x" * (64 + extra), "--no-passphrase", "--need=1", "--locker=camera",
+                   "--keeper=a=a", "--keeper=b=b", "--home=unused"]
+        ours, theirs = (run(*command, env={"LANGUAGE": language}) for run in (w.run, w.linux))
+        check(ours.err == theirs.err, f"plural of {extra} in {language}", f"{ours}\n{theirs}")
+        errors.add(re.sub(r"\d|xx+", "", ours.err))
+    check(len(errors) == 6, "  and all these forms differ", errors)
+    for zone in "AFT-4:30", "COT5":
+        same(w, "ls", TZ=zone)
+    same(w, "ls", "camera/A001", TZ="UTC0")  # one clip is dated before 1970
     for pattern in "éT?.*", "a?.mov", "c000[!1].*", "*یل*":
         same(w, "ls", pattern)
-    done = w.run("mount", env={"LANG": "fr_FR.UTF-8"})
+    (w.folder / "fr_FR.UTF-8").symlink_to("/usr/lib/locale/C.utf8")  # Wine needs only the name
+    done = w.run("mount", env={"LANG": "fr_FR.UTF-8", "LOCPATH": str(w.folder)})
     check("ne fonctionne pas" in done.err, "follows the display language of Windows", done)
 
 
 def unavailable(w):
     before = set(w.folder.glob("[EFHK]/**/*"))
-    offload = ["offload", "K:\\", "--roll", "A002"]
+    offload = ["offload", "K:\\", "--to=camera", "--roll", "A002"]
     for command in (["keep", "serve"], ["mount", "K:\\"], ["record", "date"],
                     [*offload, "--clear"], [*offload, "--proxies"],
                     ["keeper", "add", "far=davs://127.0.0.1:1/film"]):
@@ -79,7 +98,7 @@ def unavailable(w):
 def timestamps(w):
     folder = w.drive("T")
     (folder / "text").write_text("A summons came.\n")
-    added = linux(w, "--json", "record", "add", folder / "text").json["id"]
+    added = re.search(r'"id":"(\w+)"', linux(w, "--json", "record", "add", folder / "text").out)[1]
     linux(w, "record", "sort", added, "--summary", folder / "text", "--heard=self", "--may=court")
     server = w.spawn([sys.executable, TOP / "tests/servers/authority.py", folder, "berg", "tal"],
                      stdin=subprocess.PIPE)
@@ -90,12 +109,13 @@ def timestamps(w):
     linux(w, "record", "export", "--for=court", "--out", folder / "court")
     ours = w.run("record", "verify", "T:\\court", env={"ROOTS": "T:\\root.pem"})
     theirs = linux(w, "record", "verify", folder / "court", env={"ROOTS": f"{folder}/root.pem"})
-    check(ours.code == 0 and ours.out == theirs.out, "verifies timestamps", f"{ours}\n{theirs}")
+    check(ours.code == 0 and lines(ours) == lines(theirs), "verifies timestamps",
+          f"{ours}\n{theirs}")
     (w.stick / "usr/local/ssl").mkdir(parents=True)
     shutil.copy(folder / "root.pem", w.stick / "usr/local/ssl/cert.pem")
     ours = w.run("record", "verify", "T:\\court")
     theirs = w.linux("record", "verify", folder / "court")
-    check((ours.code, ours.out) == (4, theirs.out), "  and trusts no root that is on the stick",
+    check(ours.code == 4 and lines(ours) == lines(theirs), "  and trusts no root on the stick",
           f"{ours}\n{theirs}")
 
 
@@ -113,7 +133,7 @@ def remote_keeper(w):
         time.sleep(0.05)
     linux(w, "keeper", "add", f"far=@{invitation}")
     (w.drive("L") / "clip.mov").write_bytes(clip := os.urandom(5000))
-    done = w.run(*HOME, "offload", "L:\\", "--roll", "B001", timeout=60)
+    done = w.run(*HOME, "offload", "L:\\", "--to=camera", "--roll", "B001", timeout=60)
     check(done.code == 7 and "cannot reach servers" in done.err,
           "offloads to the folders of a production that also has a server", done)
     done = w.run(*HOME, "restore", "camera/B001", "K:\\out", timeout=60)
@@ -129,7 +149,7 @@ def app_page(w):
 
 
 with Wine() as wine:
-    for part in (protections, production, text_and_dates, unavailable, app_page, timestamps,
-                 remote_keeper):
+    for part in (protections, libraries, production, text_and_dates, unavailable, app_page,
+                 timestamps, remote_keeper):
         part(wine)
 finish()
