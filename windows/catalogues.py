@@ -12,16 +12,15 @@ FORMATS = {"PRIu32": "u", "PRIu64": "llu"}
 
 
 def catalogue(file: pathlib.Path) -> str:
-    """One language's plural rule and messages, without those that only the pages use."""
+    """One language's plural rule and messages."""
     text = run("msgattrib", "--translated", "--no-fuzzy", "--no-obsolete", "--no-wrap", file)
     text = re.sub(r"<(PRI\w+)>", lambda found: FORMATS[found[1]], text.replace('"\n"', ""))
     header, *entries = text.split("\n\n")
     rows = {}
     for entry in entries:
-        if re.search(r"^#:.*\.[ch]\b", entry, re.M):
-            [english] = re.findall(r"^msgid (.*)", entry, re.M)
-            forms = ' "\\0" '.join(re.findall(r"^msgstr\S* (.*)", entry, re.M))
-            rows[ast.literal_eval(english).encode()] = f"{{ {english}, {forms} }},\n"
+        [english] = re.findall(r"^msgid (.*)", entry, re.M)
+        forms = ' "\\0" '.join(re.findall(r"^msgstr\S* (.*)", entry, re.M))
+        rows[ast.literal_eval(english).encode()] = f"{{ {english}, {forms} }},\n"
     [rule] = re.findall(r"plural=([^;]+);", header)
     return (f"static unsigned {file.stem}_form(uint64_t n) {{ return {rule}; }}\n"
             f"static const struct sl_translation {file.stem}[] = {{\n" +

@@ -29,7 +29,7 @@ class CrossCompiler(Toolchain):
 
     def __init__(self, folders: dict[str, pathlib.Path], work: pathlib.Path) -> None:
         self.work = work
-        self.rules = {}
+        self.rules: dict[str, str] = {}
         self.link_folders({**folders, **{name: TOP / name for name in
                                          ("include", "page", "src", "tests", "windows")}})
 

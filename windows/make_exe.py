@@ -15,6 +15,8 @@ from exe_libraries import UNALIGNED_STACK, UNICODE, all_libraries
 from libraries import folder
 from toolchain import TOP, run
 
+PROGRAMS = {"safelight.exe": "windows/main.c",
+            "library_cases.exe": "tests/windows/library_cases.c"}
 # What needs a network or Linux. The files in windows/ replace it.
 LEFT_OUT = re.compile(r"""
     /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
@@ -117,8 +119,10 @@ def main() -> None:
     manifest = tools.step("windres", "manifest.o", [
         tools.generate("manifest.rc", '1 24 "windows/safelight.manifest"\n'),
         "|", "windows/safelight.manifest"], [])
-    tools.step("link", "safelight.exe", [*objects(own), manifest, *archives],
-               LINK_FLAGS + wrapped_functions(own))
+    shared = objects([file for file in own if file not in PROGRAMS.values()])
+    for name, main_file in PROGRAMS.items():
+        tools.step("link", name, [*objects([main_file]), *shared, manifest, *archives],
+                   LINK_FLAGS + wrapped_functions(own))
     tools.compile()
     check_imports(tools.work / "safelight.exe")
     run("env", "SOURCE_DATE_EPOCH=0", f"{HOST}-strip", "--preserve-dates", "-o",
