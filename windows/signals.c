@@ -8,6 +8,7 @@
 
 #include <stdatomic.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <windows.h>
 
@@ -26,6 +27,7 @@ static SRWLOCK lines_lock = SRWLOCK_INIT;
 static struct sl *running; /* both are set before the handlers are */
 static const struct sl_os *machine;
 static atomic_bool stopping;
+static HANDLE watcher, exiting;
 
 void sl_cli_ready(enum sl_cli_ready what, struct sl_view text)
 {
@@ -84,11 +86,19 @@ static BOOL WINAPI on_console_event(DWORD event)
 
 static DWORD WINAPI watch_stop_event(void *event)
 {
-    while (WaitForSingleObject(event, INFINITE) == WAIT_OBJECT_0) {
+    while (WaitForMultipleObjects(2, (HANDLE[]){ event, exiting }, FALSE, INFINITE) ==
+           WAIT_OBJECT_0) {
         (void)ResetEvent(event);
         request_stop();
     }
     return 0;
+}
+
+/* Otherwise the thread would be killed at any point, and Wine may print that after the verdict. */
+static void end_watcher(void)
+{
+    (void)SetEvent(exiting);
+    (void)WaitForSingleObject(watcher, INFINITE);
 }
 
 void sl_cli_signals(struct sl *sl, const struct sl_os *os)
@@ -100,6 +110,7 @@ void sl_cli_signals(struct sl *sl, const struct sl_os *os)
     (void)SetConsoleCtrlHandler(on_console_event, TRUE);
     (void)snprintf(name, sizeof name, "Local\\safelight-stop-%lu", GetCurrentProcessId());
     HANDLE event = CreateEventA(NULL, TRUE, FALSE, name);
-    if (event != NULL)
-        (void)CloseHandle(CreateThread(NULL, 0, watch_stop_event, event, 0, NULL));
+    exiting = CreateEventA(NULL, TRUE, FALSE, NULL);
+    watcher = CreateThread(NULL, 0, watch_stop_event, event, 0, NULL);
+    (void)atexit(end_watcher);
 }

@@ -185,6 +185,9 @@ void sl_paths_for_user(char *message)
     static const char *const ends[] = { "\n", "' ", "',", ":",  "»",   "\"",       "; ",
                                         "  ", " /", " '", "=/", " --", ",device=", NULL };
 
+    /* sl_plain() escapes the backslashes of a path that was typed in the wrong place. */
+    for (char *at = message; (at = strstr(at, "\\x5c")) != NULL; at++)
+        memmove(at + 1, at + 4, strlen(at + 4) + 1);
     for (char *at = message; (at = strstr(at, DRIVES)) != NULL; at++) {
         const char *word = at; /* "camera/A001/media/E" is a folder of a card */
         while (word > message && strchr(" \n='(/\\", word[-1]) == NULL)

@@ -24,7 +24,7 @@ def made_on_linux(w):
     w.unplug("E")
     exits(0, "the exe restores a roll from Linux", exe("restore", "camera\\A001", "O:\\one"))
     same(card, out / "one", "  byte for byte")
-    exits(0, "  and verifies its MHL history", w.run("mhl", "O:\\one"))
+    exits(0, "  and verifies its MHL history", w.run("mhl", "verify", "O:\\one"))
 
     w.drive("H", w.folder / "E")
     exits(7, "the exe offloads that folder with a kit, to a disk whose letter has changed",
@@ -35,9 +35,9 @@ def made_on_linux(w):
     same(card, out / "two", "  byte for byte")
     check(len(list(out.glob("two/ascmhl/*.mhl"))) > len(list(out.glob("one/ascmhl/*.mhl"))),
           "  with a longer MHL history")
-    exits(0, "  which Linux verifies", w.linux("mhl", out / "two"))
+    exits(0, "  which Linux verifies", w.linux("mhl", "verify", out / "two"))
     (out / "two/CLIP/0.MXF").write_text("altered")
-    exits(4, "the exe notices an altered clip", w.run("mhl", "O:\\two"))
+    exits(4, "the exe notices an altered clip", w.run("mhl", "verify", "O:\\two"))
 
 
 def made_on_windows(w):

@@ -6,6 +6,7 @@ import os
 import re
 import select
 import termios
+import time
 
 from production import exits, init_arguments, make_card, must
 from wine import Wine, check, finish
@@ -29,12 +30,14 @@ class Console:
         return re.sub(r"\x1b\[[?\d;]*[a-zA-Z]", "", text)
 
     def shows(self, text):
-        while text not in str(self) and select.select([self.terminal], [], [], 60)[0]:
+        while text not in str(self) and select.select([self.terminal], [], [], 12)[0]:
             self.bytes += os.read(self.terminal, 4096)
         return text in str(self)
 
     def answer(self, question, keys):
         assert self.shows(question), str(self)
+        while termios.tcgetattr(self.inner)[3] & termios.ICANON and self.process.poll() is None:
+            time.sleep(0.05)  # Wine takes over the terminal only at the first read
         os.write(self.terminal, keys.encode())
 
     def ends(self, code):

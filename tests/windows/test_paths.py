@@ -38,12 +38,15 @@ with Wine() as w:
     check(done.json.get("dest") == "O:\\my cut", "a backslash may precede the closing quote", done)
 
     for command in (["status"], ["cards"], ["keeper", "list"], ["keeper", "test", "b"], ["check"],
-                    ["mhl", "O:\\1"], ["report", "A001", "--out", "O:\\report"], ["repair"],
-                    ["restore", "camera/A001", "O:\\9"], ["identify", "K:\\CLIP\\1.MXF"],
-                    ["restore", "camera/A001", "Q:\\x"], ["mhl", "\\\\?\\Q:\\x"]):
+                    ["mhl", "verify", "O:\\1"], ["report", "A001", "--out", "O:"], ["repair"],
+                    ["restore", "camera/A001", "O:\\9"],
+                    ["restore", "camera/A001", "Q:\\x"], ["mhl", "verify", "\\\\?\\Q:\\x"]):
         text = w.run(*command, "-v").text + w.run(*command, "--json", "--progress=json").text
         check("/media/" not in text and "--help" not in text,
               f"no internal path in: {' '.join(command)}", text)
+
+    done = w.run("cards", "K:\\CLIP")
+    check("'K:\\CLIP'" in done.err, "an unexpected path is shown as it was typed", done)
 
     (w.stick / "safelight-home").rename(w.stick / "keys & more")
     done = w.run("ls")

@@ -13,8 +13,8 @@ from wine import Wine, check, finish
 def claims(text):
     """The lines that call a card safe, other than on the condition that it was unplugged."""
     return [line for line in text.splitlines()
-            if re.search(r"(?<!not )(?<!not yet )safe to format(?!.*\bif\b.*(pulled|unplugged))",
-                         line, re.I)]
+            if re.search(r"(?<!not )(?<!not yet )(?<!whether a card is )safe to format"
+                         r"(?!.*\bif\b.*(pulled|unplugged))", line, re.I)]
 
 
 def guided(w, roll, *, pulls):
@@ -41,9 +41,10 @@ def guided(w, roll, *, pulls):
 def later_commands(w, roll):
     for command in ["check", roll], ["check"], ["status", roll], ["status"], ["repair"], ["send"]:
         done = must(w.run(*command), 0, 7)
-        check(not claims(done.text), f"  nor does {' '.join(command)}", done)
+        check(not claims(done.text), f"  nor does {' '.join(command)}", claims(done.text))
+    (w.stick / roll).mkdir()
     done = must(w.run("report", roll, "--out", roll), 0, 7)
-    pages = [p.read_text() for p in (w.stick / roll).rglob("*") if p.is_file()]
+    pages = [p.read_text() for p in (w.stick / roll).rglob("*") if p.suffix in (".html", ".csv")]
     found = claims("\n".join([done.text, *pages]))
     check(pages and not found, "  nor does its report", found)
 

@@ -86,14 +86,20 @@ def environment(prefix):
             "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe,winedbg.exe="}
 
 
+def server_is_up(prefix):
+    return subprocess.run([SERVER, "--kill=0"], env=environment(prefix),  # signal 0 only asks
+                          stderr=subprocess.DEVNULL).returncode == 0
+
+
 def start_server(prefix):
+    server_is_up(prefix)  # the first call names the socket's folder; two at once would disagree
     server = subprocess.Popen([SERVER, "--foreground", "--persistent"], env=environment(prefix),
                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL)
-    # A client that came first would start a second server. Signal 0 only asks if ours is up.
-    while subprocess.run([SERVER, "--kill=0"], env=environment(prefix),
-                         stderr=subprocess.DEVNULL).returncode != 0:
-        if server.poll() is not None:
+    deadline = time.monotonic() + 60
+    while not server_is_up(prefix):  # a client that came first would start a second server
+        if server.poll() is not None or time.monotonic() > deadline:
+            server.kill()
             raise RuntimeError("wineserver did not start")
         time.sleep(0.05)
     return server

@@ -93,7 +93,11 @@ static sl_rc read_subcommand(struct sl_cli *c, struct sl_setup_job *job, struct 
     if (a == SL_SETUP_SHOW || a == SL_SETUP_SET || a == SL_SETUP_CREATE || a == SL_SETUP_RESTART ||
         a == SL_SETUP_CLOSE)
         return sl_cli_words(c, 0, 0, "", NULL, err);
-    return sl_cli_words(c, 1, 1, a == SL_SETUP_TAKE ? "FILE" : "NAME", &job->subject, err);
+    return sl_cli_words(c, 1, 1,
+                        a == SL_SETUP_TAKE     ? "FILE"
+                        : a == SL_SETUP_KEEPER ? "NAME[=PLACE]"
+                                               : "NAME",
+                        &job->subject, err);
 }
 
 sl_rc sl_cli_setup(struct sl_cli *c, struct sl_err *err)
