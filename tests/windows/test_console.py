@@ -60,7 +60,9 @@ with Wine() as w:
     exits(0, "a passphrase command runs in cmd",
           w.run("locker", "list", "--passphrase-command", 'type "S:\\pass"'))
 
-    offload = "offload", "K:", "--to", "camera", "--roll", "A001", "--unplug"
+    offload = "offload", "K:", "--to", "camera", "--roll", "A001"  # SAFE-26: guided by default
+    c = Console(w, *offload, "L:", "--roll", "B001")
+    check(c.shows("one card at a time") and c.ends(2), "a console takes one card at a time", c)
     c = Console(w, *offload)
     c.answer("assphrase", "\x03")
     check(c.shows("do not format") and c.ends(130), "Ctrl-C ends the question for a passphrase", c)
