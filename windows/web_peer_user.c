@@ -100,6 +100,7 @@ bool sl_windows_guard_works(const struct sl_os *os)
                        listen(server, 1) == 0 &&
                        !sl_httpd_is_own(os, ntohs(from.sin_port), ntohs(to.sin_port)) &&
                        connect(client, (struct sockaddr *)&to, sizeof to) == 0 &&
+                       send(client, "", 1, 0) == 1 && /* only now does Wine name the process */
                        sl_httpd_is_own(os, ntohs(from.sin_port), ntohs(to.sin_port));
     closesocket(client);
     closesocket(server);

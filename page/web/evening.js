@@ -5,11 +5,11 @@
 // final confirmation. Trustees and remote keepers need the checklist (setup.js).
 "use strict";
 
-/* global _, alias, amount, askProductionName, back, big, blankDisks, button, bytesOf, diskWarnings,
-   draw, field, form, go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make,
-   moment, named, newPassphrase, newProduction, noAlias, onSet, picture, question, readers,
-   remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble, typed, unlock, unmountedDisks,
-   warning, warningLabel, whatFailed, within, world, writePhrase, writing, wrong */
+/* global _, alias, amount, askProductionName, back, big, blankDisks, button, bytesOf, diskOf,
+   diskWarnings, draw, field, form, go, heading, held, isKnown, itSaid, keyOf, kitLocker,
+   lookAround, make, moment, named, newPassphrase, newProduction, noAlias, onSet, picture, question,
+   readers, remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble, typed, unlock,
+   unmountedDisks, warning, warningLabel, whatFailed, within, world, writePhrase, writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
@@ -22,9 +22,17 @@ const HOME_BYTES = 8e6;
  */
 /** @typedef {(plan: Plan) => Promise<number> | undefined} Step 1: on; -1: back; nothing: no need */
 
+/**
+ * On Windows, the program and its kit may be on a USB stick, which must stay plugged in.
+ * @param {Told} disk
+ */
+function runsSafelight(disk) {
+    return world.guided && diskOf(world.home)?.path === disk.path;
+}
+
 /** @param {(Told | undefined)[]} but */
 function roomy(...but) {
-    return blankDisks().filter((disk) => disk.free_bytes >= KEEPER_BYTES &&
+    return blankDisks().filter((disk) => disk.free_bytes >= KEEPER_BYTES && !runsSafelight(disk) &&
         but.every((other) => other?.path !== disk.path));
 }
 
@@ -36,7 +44,7 @@ function holdsKey(disk) {
 /** Who takes a disk must not have both film and key. */
 function sticks() {
     return blankDisks().filter((disk) => disk.keepers === 0 && disk.free_bytes >= HOME_BYTES &&
-        !holdsKey(disk));
+        !holdsKey(disk) && !runsSafelight(disk));
 }
 
 /** @param {Told} disk */
@@ -44,6 +52,7 @@ function diskNote(disk) {
     return (disk.card && _("camera card: not used")) ||
         (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
         (disk.keepers > 0 && _("already stores a film")) ||
+        (runsSafelight(disk) && _("Safelight runs from this disk")) ||
         (holdsKey(disk) && _("already holds a key")) ||
         (disk.free_bytes < KEEPER_BYTES && _("too small for footage")) || warningLabel(disk);
 }
