@@ -97,6 +97,10 @@ async function takeWithKey(received, known) {
         !/^film(-\d+)?$/.test(one.name) || productionsOf(one)[0].id === one.id);
     if (!key.paths || await peopleHost.mayWrite() === -1)
         return undefined;
+    if (!known && hasSetup()) { // the app has only now seen the stick
+        go(theSetup, received.map((one) => one.file));
+        return never();
+    }
     moment();
     const { role } = await run("mail-state", {}, key), mail = filesWith(received, "encrypted");
     for (const file of mail)
@@ -129,7 +133,7 @@ async function routeFiles(dropped, key) {
     };
     if (keyFile || invitation)
         go(thePeople, join);
-    else if (files.length > 0 && !key && typeof hasSetup === "function" && hasSetup())
+    else if (files.length > 0 && !key && hasSetup())
         go(theSetup, files);
     else if (files.length > 0)
         go(thePeople, () => takeWithKey(received, key));

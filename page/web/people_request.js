@@ -178,7 +178,7 @@ async function addAnswers(files, locker, key) {
         asking = { ...asking, ...got, foreign: asking.foreign || !got.request };
     }
     await dropAwayWarnings(false);
-    dropWarnings(/answer is encrypted for somebody else/); // one file has all editors' answers
+    dropWarnings(/answer is encrypted for somebody else/); // the screen says so
     return asking;
 }
 

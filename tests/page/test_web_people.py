@@ -49,8 +49,9 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.click("people", "join")
     steps.click("stick", "disk-STICK")
     steps.invitation(top / "mina.invite", invited)
-    steps.click("first-request", "later")
-    steps.click("joined")
+    code = steps.first_request(top / "request")
+    assert steps.saved_name.lower() == "mina-request.txt"
+    assert [one["words"] for one in laptop.say("ana", "requests")["requests"]] == [code]
     steps.desk("propose-administrator")
     steps.contact(top / "mina.card", "mina")
     steps.at("proposal")
@@ -75,6 +76,9 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.give("reply-files", top / "cut", top / "reply")
     steps.fails("mail-damaged")
     steps.click("carried")
+    steps.desk()
+    window.drop([top / "reply"])
+    steps.click("carried-before")
     assert laptop.say("maker", "order", "show", motion["order"])["yes"] == 1
 
 
