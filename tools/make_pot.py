@@ -20,7 +20,7 @@ def potfiles(source):
     top = pathlib.Path(source)
     files = [p for p in (*top.glob("src/**/*.[ch]"), *top.glob("page/*/*.[cjh]*"),
                          *top.glob("windows/*.c"))
-             if re.search(r"\b(_|N_)\(", p.read_text("utf-8"))]
+             if p.suffix != ".pyc" and re.search(r"\b(_|N_)\(", p.read_text("utf-8"))]
     return sorted(str(p.relative_to(source)) for p in files)
 
 

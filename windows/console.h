@@ -18,7 +18,7 @@ bool sl_windows_is_console(void *handle);
 bool sl_windows_console_size(unsigned short *columns, unsigned short *rows);
 
 ssize_t sl_windows_console_write(void *console, const void *from, size_t count);
-/* Reads typed lines, each ended by "\n". Ctrl-D or Ctrl-Z ends the input, and Ctrl-C gives EINTR. */
+/* Reads typed lines, each ended by "\n". Ctrl-D or Ctrl-Z ends the input; Ctrl-C gives EINTR. */
 ssize_t sl_windows_console_read(void *console, void *to, size_t count);
 /* Returns 1 once the user has begun to type, or 0 after `ms`. */
 int sl_windows_console_ready(void *console, unsigned ms);

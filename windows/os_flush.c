@@ -2,7 +2,7 @@
  *
  * Makes changes durable on Windows. Only an administrator may flush a volume, so each changed file
  * is flushed when it is closed, at the latest. In the FAT driver, flushing a folder succeeds and
- * does nothing, except that flushing the root writes the whole volume. exFAT is assumed to be alike.
+ * does nothing, except that flushing the root writes the whole volume. exFAT is assumed alike.
  */
 #include "os_internal.h"
 
