@@ -34,22 +34,23 @@ def saved_mail(file: pathlib.Path) -> pathlib.Path:
 
 
 def add_keepers(director: Director, top: pathlib.Path, stack: contextlib.ExitStack) -> None:
-    """Two disks, two SFTP servers, and a friend's keep:// server."""
+    """Two disks, an SFTP server, and two friends' keep:// servers."""
     director.add_disks()
-    for name, country in (("archive", "France"), ("box", "Germany")):
-        folder = stack.enter_context(server("sshd", top / name))
-        director.click("checklist", "add-server")
-        # Without the label, the servers on this one machine would count as one keeper.
-        director.answer("server-address",
-                        address=f"{(folder / 'url').read_text().strip()},device={name}")
-        director.answer("server-login", password=PASSWORD)
-        compare_fingerprint(director.user, folder)
-        name_and_add(director.user, name, country)
-    director.click("checklist", "add-friend")
-    director.answer("setup-friend", name="Nils", country="Norway")
-    director.send("keeper-Nils")
-    friend = stack.enter_context(server("keep", top / "friend"))
-    assert director.take(director.effort.deliver(friend / "keeper.access")) == ["keeper"]
+    folder = stack.enter_context(server("sshd", top / "archive"))
+    director.click("checklist", "add-server")
+    # Without the label, it would count as one keeper with the other servers on this machine.
+    director.answer("server-address",
+                    address=f"{(folder / 'url').read_text().strip()},device=archive")
+    director.answer("server-login", password=PASSWORD)
+    compare_fingerprint(director.user, folder)
+    name_and_add(director.user, "archive", "France")
+    for name, country in (("Nils", "Norway"), ("Olga", "Germany")):
+        director.click("checklist", "add-friend")
+        director.answer("setup-friend", name=name, country=country)
+        director.send("keeper-" + name)
+        friend = stack.enter_context(server("keep", top / name))
+        assert director.take(director.effort.deliver(friend / "keeper.access")) == ["keeper"]
+    director.user.reads("The film would survive any one raid.")
     director.click("checklist", "change")
     director.at("setup-rules")
     director.user.select("need", "2")

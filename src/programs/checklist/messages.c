@@ -32,22 +32,22 @@ static const char *const TEXTS[][SL_LIST_LANGUAGES] = {
     [SL_MESSAGE_ASK_EDITOR] = {
         [SL_LIST_EN] =
             "To give you access, I need your contact file. Have a USB stick ready. Open "
-            "Safelight, or the attached page in Chrome or Edge. Under “Be a member or a "
+            "the attached page in Chrome or Edge. Under “Be a member or a "
             "trustee”, click “First time: make my contact file”, and send me that file. We "
             "will need one short call later.",
         [SL_LIST_FA] =
-            "برای دادن دسترسی، فایل تماس شما را لازم دارم. یک فلش آماده کنید. Safelight را "
-            "باز کنید، یا صفحهٔ پیوست را در Chrome یا Edge. در «عضو یا امانت‌دار باشید»، «بار "
+            "برای دادن دسترسی، فایل تماس شما را لازم دارم. یک فلش آماده کنید. "
+            "صفحهٔ پیوست را در Chrome یا Edge باز کنید. در «عضو یا امانت‌دار باشید»، «بار "
             "اول: ساختن فایل تماس من» را بزنید و آن فایل را برایم بفرستید. بعداً یک تماس "
             "کوتاه لازم داریم.",
         [SL_LIST_AR] =
             "لأمنحك الوصول أحتاج إلى ملف جهة الاتصال الخاص بك. جهّز ذاكرة USB. افتح "
-            "Safelight، أو الصفحة المرفقة في Chrome أو Edge. في «كن عضوًا أو أمينًا» اضغط "
+            "الصفحة المرفقة في Chrome أو Edge. في «كن عضوًا أو أمينًا» اضغط "
             "«أول مرة: إنشاء ملف جهة الاتصال الخاص بي» وأرسل إليّ ذلك الملف. سنحتاج لاحقًا "
             "إلى مكالمة قصيرة واحدة.",
         [SL_LIST_FR] =
             "Pour vous donner accès, il me faut votre fichier de contact. Préparez une clé "
-            "USB. Ouvrez Safelight, ou la page jointe dans Chrome ou Edge. Sous « Être membre "
+            "USB. Ouvrez la page jointe dans Chrome ou Edge. Sous « Être membre "
             "ou personne de confiance », cliquez sur « La première fois : créer mon fichier "
             "de contact » et envoyez-moi ce fichier. Il faudra un bref appel plus tard.",
     },
