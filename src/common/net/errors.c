@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/certificate_bundles.h"
 #include "base/message.h"
 #include "net/internal.h"
 
@@ -122,7 +123,7 @@ static sl_rc no_authority(struct sl_net *n, struct sl_err *err)
     return sl_fail(err, SL_E_SYSTEM,
                    _("%s is missing, so the certificate of '%s' cannot be verified\n"
                      "  install the package ca-certificates"),
-                   SL_NET_AUTHORITY, n->where);
+                   SL_CERTIFICATE_BUNDLES[0], n->where);
 }
 
 /* ---- reaching ---- */

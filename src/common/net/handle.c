@@ -5,11 +5,13 @@
  * With a network proxy, each socket's destination is checked before it is opened.
  */
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/base64.h"
+#include "base/certificate_bundles.h"
 #include "base/hex.h"
 #include "base/message.h"
 #include "net/internal.h"
@@ -72,6 +74,17 @@ static CURLcode prepare_tls(CURL *curl, void *ssl_ctx, void *who)
     return CURLE_OK;
 }
 
+static const char *system_certificates(const struct sl_os *os)
+{
+    for (size_t i = 0; i < SL_CERTIFICATE_BUNDLE_COUNT; i++) {
+        const char *path = SL_CERTIFICATE_BUNDLES[i];
+        SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
+        if (file.fd >= 0)
+            return path;
+    }
+    return SL_CERTIFICATE_BUNDLES[0]; /* errors.c reports that it is missing */
+}
+
 static bool set_tls(struct sl_net *n, CURL *curl)
 {
     const struct sl_net_trust *t = &n->trust;
@@ -82,7 +95,7 @@ static bool set_tls(struct sl_net *n, CURL *curl)
            SET(CURLOPT_SSL_CTX_FUNCTION, prepare_tls) && SET(CURLOPT_SSL_CTX_DATA, n) &&
            SET(CURLOPT_SSL_VERIFYPEER, asks ? 1L : 0L) &&
            SET(CURLOPT_SSL_VERIFYHOST, asks ? 2L : 0L) && SET(CURLOPT_CAPATH, NULL) &&
-           SET(CURLOPT_CAINFO, asks && ca.len == 0 ? SL_NET_AUTHORITY : NULL) &&
+           SET(CURLOPT_CAINFO, asks && ca.len == 0 ? system_certificates(n->os) : NULL) &&
            (ca.len == 0 || !asks || SET(CURLOPT_CAINFO_BLOB, &ca));
 }
 

@@ -16,7 +16,6 @@
 #define SL_NET_BUFFER_MAX 262144u /* bytes transferred at once; libcurl allows at most 16 MiB */
 #define SL_NET_BODY_MAX   (1ull << 40)
 #define SL_NET_BUFFER_LOW 65536u /* with low_memory; a connection has three such buffers */
-#define SL_NET_AUTHORITY  "/etc/ssl/certs/ca-certificates.crt"
 
 /* Sets an option on the handle `curl`, and yields true on success. */
 #define SET(option, ...) (curl_easy_setopt(curl, option, __VA_ARGS__) == CURLE_OK)

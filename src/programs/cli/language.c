@@ -30,58 +30,84 @@ static const char *named(void)
     return value;
 }
 
-/* Debian 12's glibc heeds LANGUAGE under C.UTF-8, and Debian 13's only under a locale of another
- * name. So messages get the same locale once more, by the number of its open folder. */
-static void rename_locale(const struct sl_os *os)
+/* LOCPATH is set only meanwhile, because other programs would inherit it. */
+static void load_locale(int category, const char *folder, const char *name)
 {
-    const char *before = set("LOCPATH"), *now = setlocale(LC_MESSAGES, NULL);
-    char *kept = before != NULL ? strdup(before) : NULL, name[16];
-    SL_AUTO_FD folder = { os, -1 };
+    const char *before = set("LOCPATH");
+    char *kept = before != NULL ? strdup(before) : NULL;
 
-    if (set("LANGUAGE") != NULL && now != NULL && strncmp(now, "C.", 2) == 0)
-        folder.fd = os->open(os->self, SL_OS_CWD, "/usr/lib/locale/C.utf8",
-                             O_PATH | O_DIRECTORY | O_CLOEXEC, 0, 0);
-    if (folder.fd >= 0 && (before == NULL || kept != NULL)) {
-        (void)snprintf(name, sizeof name, "%d", folder.fd);
-        (void)setenv("LOCPATH", "/proc/self/fd", 1);
-        (void)setlocale(LC_MESSAGES, name);
-        if (kept != NULL)
-            (void)setenv("LOCPATH", kept, 1);
-        else
-            (void)unsetenv("LOCPATH");
-    }
+    if (before != NULL && kept == NULL)
+        return;
+    (void)setenv("LOCPATH", folder, 1);
+    (void)setlocale(category, name);
+    if (kept != NULL)
+        (void)setenv("LOCPATH", kept, 1);
+    else
+        (void)unsetenv("LOCPATH");
     free(kept);
 }
 
-static void choose_locale(void)
+/* Loads the locale in `path` under the number of its open folder. False: there is none. */
+static bool load_locale_at(const struct sl_os *os, int category, const char *path)
+{
+    SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
+    char name[16];
+
+    if (folder.fd < 0)
+        return false;
+    (void)snprintf(name, sizeof name, "%d", folder.fd);
+    load_locale(category, "/proc/self/fd", name);
+    return true;
+}
+
+/* Debian 12's glibc heeds LANGUAGE under C.UTF-8, and Debian 13's only under a locale of another
+ * name. So messages get the same locale once more. */
+static void rename_locale(const struct sl_os *os)
+{
+    const char *now = setlocale(LC_MESSAGES, NULL);
+
+    if (set("LANGUAGE") != NULL && now != NULL && strncmp(now, "C.", 2) == 0)
+        (void)load_locale_at(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
+}
+
+/* A build folder and the portable folder have their data beside the program. */
+static bool find_beside(const struct sl_os *os, const char *program, const char *folder,
+                        char ret[SL_PATH_MAX + 1])
+{
+    const char *name = strrchr(program, '/');
+    struct stat st;
+
+    return name != NULL &&
+           (size_t)snprintf(ret, SL_PATH_MAX + 1, "%.*s/%s", (int)(name - program), program,
+                            folder) <= SL_PATH_MAX &&
+           os->fstatat(os->self, SL_OS_CWD, ret, &st) == 0 && S_ISDIR(st.st_mode);
+}
+
+static void choose_locale(const struct sl_os *os, const char *program)
 {
     const char *locale = named(), *language = set("LANGUAGE");
+    char own[SL_PATH_MAX + 1];
 
     if (setlocale(LC_ALL, "") != NULL && locale != NULL)
         return;
     if (locale == NULL && language == NULL)
         return;
-    (void)setlocale(LC_ALL, "C.UTF-8");
+    if (!find_beside(os, program, "locale/C.utf8", own) || !load_locale_at(os, LC_ALL, own))
+        (void)setlocale(LC_ALL, "C.UTF-8");
     if (language == NULL)
         (void)setenv("LANGUAGE", locale, 1);
 }
 
 void sl_cli_tongue(const struct sl_os *os, const char *program, bool to_programs)
 {
-    const char *name = strrchr(program, '/');
     char beside[SL_PATH_MAX + 1];
-    struct stat st;
 
-    choose_locale();
+    choose_locale(os, program);
     if (to_programs)
         (void)setlocale(LC_MESSAGES, "C");
     else
         rename_locale(os);
-    (void)bindtextdomain(SL_TEXT_DOMAIN, sl_cli_locale_dir);
+    (void)bindtextdomain(SL_TEXT_DOMAIN,
+                         find_beside(os, program, "po", beside) ? beside : sl_cli_locale_dir);
     (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8"); /* as every text here, in any locale */
-    if (name == NULL || (size_t)(name - program) > SL_PATH_MAX - sizeof "/po")
-        return;
-    (void)snprintf(beside, sizeof beside, "%.*s/po", (int)(name - program), program);
-    if (os->fstatat(os->self, SL_OS_CWD, beside, &st) == 0 && S_ISDIR(st.st_mode))
-        (void)bindtextdomain(SL_TEXT_DOMAIN, beside); /* of a build folder */
 }

@@ -1,0 +1,70 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: the portable folder works for an ordinary user in a root that has nothing else
+# but /dev, /proc and /sys, and finds the certificates where other distributions keep them.
+# As root. usage: SL_SOURCE=CHECKOUT portable.sh, with the package there.        Prints TAP.
+export SAFELIGHT=/bin/true TMPDIR=/var/tmp # the one that is tried is made here
+. "$SL_SOURCE/tests/story/tap.sh"
+folder="my tools: 1/portable"
+mkdir -p "root/${folder%/*}" root/dev root/proc root/sys root/home/a root/home/b root/home/card
+head -c 3000000 /dev/urandom >root/home/card/clip.mov
+echo "seven lamps under the river bed" >root/home/passphrase
+echo "password=secret" >root/home/login
+chown -R 4321:4321 root/home
+chmod 600 root/home/passphrase root/home/login
+
+inside() { # ARGUMENT...
+    # shellcheck disable=SC2016 # for the inner shell
+    HOME=/home SAFELIGHT_PASSPHRASE_FILE=/home/passphrase unshare --mount sh -c '
+        for kernel in dev proc sys; do mount --rbind /$kernel root/$kernel || exit; done
+        exec chroot --userspec=4321:4321 root "$@"' sh "/$folder/safelight" "$@"
+}
+prints() { # TEXT ARGUMENT...
+    text=$1
+    shift
+    inside "$@" 2>&1 | tee output
+    grep -qF "$text" output
+}
+
+that "folder__is_made" "$SL_SOURCE/tools/portable/make.sh" "$SL_SOURCE"/safelight_*.deb \
+    "$work/root/$folder"
+that "folder__has_no_links" is "$(find root -type l)" ""
+that "init__works" inside init film --need 1 --locker camera --keeper a=/home/a,device=a \
+    --keeper b=/home/b,device=b
+mv root/home/card root/card
+that "offload__works" prints "safe to format: A001" offload /card --to camera --roll A001
+rm -r root/home/a
+that "restore__works" inside restore camera/A001 /home/restored
+that "restore__gives_the_same_bytes" cmp root/card/clip.mov root/home/restored/clip.mov
+that "pages__are_in_it" inside app --out /home/app.html
+french() (
+    export LC_ALL=fr_FR.UTF-8
+    prints "ne pas formater" offload /none --to camera --roll B
+)
+that "translations__are_in_it" french
+
+openssl req -x509 -newkey ed25519 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 \
+    -keyout key.pem -out ours.pem 2>/dev/null
+openssl req -x509 -newkey ed25519 -nodes -subj /CN=other -keyout unused -out other.pem 2>/dev/null
+mkfifo port
+python3 -c 'import http.server, ssl
+class Refusing(http.server.BaseHTTPRequestHandler):
+    def send_error(self, *_): super().send_error(401)
+tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain("ours.pem", "key.pem")
+server = http.server.HTTPServer(("127.0.0.1", 0), Refusing)
+server.socket = tls.wrap_socket(server.socket, server_side=True)
+print(server.server_port, flush=True)
+server.serve_forever()' >port 2>/dev/null &
+server=$!
+read -r port <port
+trusting() { # CERTIFICATE BUNDLE REASON: only a trusted server gets as far as refusing the login
+    rm -rf root/etc && install -D -m 644 "$1" "root/$2" &&
+        prints "\"$3\"" --json keeper try "davs://ana@127.0.0.1:$port/film" --access /home/login
+}
+that "certificates__of_fedora_are_found" trusting ours.pem etc/pki/tls/certs/ca-bundle.crt \
+    wrong-login
+that "certificates__of_opensuse_are_found" trusting ours.pem etc/ssl/ca-bundle.pem wrong-login
+that "certificates__are_still_checked" trusting other.pem etc/ssl/cert.pem unknown-cert
+kill "$server"
+the_end
