@@ -123,6 +123,9 @@ def main() -> None:
     for name, main_file in PROGRAMS.items():
         tools.step("link", name, [*objects([main_file]), *shared, manifest, *archives],
                    LINK_FLAGS + wrapped_functions(own))
+    tools.step("link", "os_contract.exe",
+               [*objects(["windows/main.c", "tests/windows/os_contract.c"]), *shared, manifest,
+                *archives], LINK_FLAGS + wrapped_functions(own))
     tools.compile()
     check_imports(tools.work / "safelight.exe")
     run("env", "SOURCE_DATE_EPOCH=0", f"{HOST}-strip", "--preserve-dates", "-o",

@@ -62,6 +62,12 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
                          "  mount the card so that you can read all of it, or run the command as "
                          "the owner of its files"),
                        shown);
+    case EBUSY:
+        (void)sl_fail(err, SL_E_SYSTEM,
+                      _("cannot read '%s' on the card: another program has this file open\n"
+                        "  close that program, then run the offload again"),
+                      shown);
+        return sl_fail_kind(err, SL_E_SYSTEM, "file-in-use");
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
