@@ -33,6 +33,8 @@ const char *strerrordesc_np(int number)
     case EBUSY: return "Another program is using it";
     case ECANCELED: return "Operation cancelled";
     case EDQUOT: return "Disk quota exceeded";
+    case EHOSTUNREACH:
+    case ENOTCONN: return "The network folder cannot be reached";
     case ELOOP: return "It is a link or a junction";
     case ENOMEDIUM: return "No disk or card is in the drive";
     case ENOMEM: return "Cannot allocate memory";

@@ -14,6 +14,19 @@
 #define FAT_LAST_S  INT64_C(4354646400)
 #define NTFS_LAST_S (INT64_MAX / TICKS_PER_SECOND - SECONDS_TO_1970 - 1)
 
+/* FAT reports no size for a folder, though each uses a cluster. Without this, a card with a folder
+ * for each clip would seem to hold data that was not listed. */
+static int64_t cluster_blocks(HANDLE folder)
+{
+    FILE_FS_SIZE_INFORMATION size;
+    IO_STATUS_BLOCK io;
+
+    if (!NT_SUCCESS(
+            NtQueryVolumeInformationFile(folder, &io, &size, sizeof size, FileFsSizeInformation)))
+        return 0;
+    return (int64_t)size.SectorsPerAllocationUnit * size.BytesPerSector / 512;
+}
+
 int nt_stat(HANDLE handle, struct stat *ret)
 {
     FILE_ALL_INFORMATION all;
@@ -33,6 +46,8 @@ int nt_stat(HANDLE handle, struct stat *ret)
         .st_blocks = (standard->AllocationSize.QuadPart + 511) / 512,
         .st_mtim = nt_timespec(all.BasicInformation.LastWriteTime.QuadPart),
     };
+    if (standard->Directory && ret->st_blocks == 0)
+        ret->st_blocks = cluster_blocks(handle);
     if ((all.BasicInformation.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 &&
         IsReparseTagNameSurrogate(nt_reparse_tag(handle)))
         ret->st_mode = S_IFLNK | 0777;

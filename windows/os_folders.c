@@ -94,13 +94,15 @@ int nt_linkat(void *, int dir_from, const char *from, int dir_to, const char *to
 }
 
 /* Windows also denies a rename if the target is open, or a file below the folder that is moved. */
-static int explain_denial(HANDLE source, const struct nt_place *to)
+static int explain_denial(HANDLE source, const struct nt_place *to, bool replace)
 {
     AUTO_HANDLE target = nt_create(to->folder, to->name, 0, FILE_OPEN, FILE_OPEN_REPARSE_POINT);
     struct stat st;
 
     if (target == NULL)
         return nt_stat(source, &st) == 0 && S_ISDIR(st.st_mode) ? EBUSY : EACCES;
+    if (!replace)
+        return EEXIST;
     if (nt_stat(target, &st) == 0 && S_ISDIR(st.st_mode))
         return EISDIR;
     return is_read_only(target) ? EACCES : EBUSY;
@@ -114,7 +116,8 @@ static int try_rename(HANDLE source, const struct nt_place *to, bool replace)
         status = set_name(source, to, FileRenameInformation, replace);
     if (status == NT_DELETE_PENDING)
         return nt_fail(EBUSY);
-    return status == NT_ACCESS_DENIED ? nt_fail(explain_denial(source, to)) : nt_status(status);
+    return status == NT_ACCESS_DENIED ? nt_fail(explain_denial(source, to, replace))
+                                      : nt_status(status);
 }
 
 int nt_renameat(void *, int dir_from, const char *from, int dir_to, const char *to, bool replace)

@@ -270,6 +270,7 @@ static void mounts__are_the_drives_without_the_system(void)
 
     CHECK(sl_mounts_read(os, &mounts, NULL) == SL_OK && os->fstat(NULL, top, &st) == 0);
     CHECK(sl_mounts_has_source(&mounts, "S:") && !sl_mounts_has_source(&mounts, "C:"));
+    CHECK(st.st_blocks > 0); /* Wine, like FAT, gives a folder no size */
     sl_mounts_where(&mounts, st.st_dev, &where);
     CHECK(where.count == 1 && where.plugged && strcmp(where.source, "E:") == 0);
 }

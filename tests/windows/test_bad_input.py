@@ -65,6 +65,8 @@ def busy_files(w):
     with held_open(w, "K:\\CLIP\\1.MXF"):
         fails("a busy file on the card is named", w.run(*offload("B")),
               "1.mxf", "another program", "close", "do not format")
+        done = w.run(*offload("B"), "--json")
+        check(done.json["reason_kinds"] == ["file-in-use"], "  with a reason code", done)
     exits(NOT_PROVED, "  and copied once it is free", w.run(*offload("B")))
     restores(w, "B", "  byte for byte")
     with held_open(w, "O:\\B\\CLIP\\1.MXF"):
@@ -79,8 +81,10 @@ def two_at_once(w):
     for run in [w.start(*offload("C")), w.start(*offload("D", "L:\\"))]:
         exits(NOT_PROVED, "one of two offloads at once finishes", run.done())
     for run in [w.start(*restore("C")), w.start(*restore("C"))]:
-        exits(0, "one of two restores into one folder finishes", run.done())
-    same(w.folder / "card-C", w.folder / "O/C", "  byte for byte")
+        done = run.done()
+        check(done.code == 0 or (done.code == 1 and "run the same command again" in done.err),
+              "one of two restores into one folder finishes, or yields to the other", done)
+    restores(w, "C", "  and neither damages a file")
 
 
 def changed_letters(w):
@@ -102,12 +106,12 @@ def full_disks(w):
         fails("a destination is too small", w.run(*restore("C", "T:\\C")), "space")
         (w.stick / "pass word").write_text("seven lamps under the river bed\r\n")
         must(w.run(*home, "init", "other", "--locker", "camera", "--keeper", "t=T:\\",
-                   "--passphrase-file", "pass word"))
+                   "--need", "1", "--passphrase-file", "pass word"))
         home += "--passphrase-command", 'type "S:\\pass word"'
         fails("a keeper is full", w.run(*home, *offload("C")), "space", "do not format")
         remount(disk, "size=64m")
         exits(NOT_PROVED, "  and takes the roll once it has space", w.run(*home, *offload("C")))
-        exits(0, "  which restores, with a passphrase command", w.run(*home, *restore("C", "T:\\C")))
+        exits(0, "  which a passphrase command unlocks", w.run(*home, *restore("C", "T:\\C")))
         same(w.folder / "card-C", disk / "C", "  byte for byte")
 
 

@@ -323,6 +323,10 @@ sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char 
             return sl_dest_in_the_way(path, err);
         r->existing_fd = (struct sl_fd){ r->os, r->os->open(r->os->self, up, name,
                                                             O_RDONLY | O_NOFOLLOW, 0, 0) };
+        if (r->existing_fd.fd < 0 && errno == EBUSY)
+            return sl_fail(err, SL_E_SYSTEM,
+                           _("another program has this file open\n"
+                             "  close that program, then run the same command again"));
         if (r->existing_fd.fd < 0)
             return sl_dest_in_the_way(path, err);
         r->existing_done = 0;
