@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The type, size and date of a file on Windows. It has no permission bits: as on a FAT disk under
+ * The type, size and date of a file on Windows. It has no permission bits: as on FAT under
  * Linux, all files have one mode, and setting another has no effect.
  */
 #include "os_internal.h"

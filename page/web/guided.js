@@ -208,6 +208,9 @@ function cardAdvice(answer) {
     if (has("card-changed"))
         return [
             _("The card was changed or removed during the backup."), _("Put the card in again.")];
+    if (has("file-in-use"))
+        return [_("Another program is using a file on the card."),
+            _("Close that program. Then click “Try again”.")];
     if (has("left-out"))
         return [_("Some files of the card were not copied. They are named below."), tell];
     if (has("lists"))

@@ -104,13 +104,15 @@ def full_disks(w):
             check(True, "full disks # SKIP mounting needs root")
             return
         fails("a destination is too small", w.run(*restore("C", "T:\\C")), "space")
+        w.drive("U")
         (w.stick / "pass word").write_text("seven lamps under the river bed\r\n")
         must(w.run(*home, "init", "other", "--locker", "camera", "--keeper", "t=T:\\",
-                   "--need", "1", "--passphrase-file", "pass word"))
+                   "--keeper", "u=U:\\", "--need", "1", "--passphrase-file", "pass word"))
         home += "--passphrase-command", 'type "S:\\pass word"'
         fails("a keeper is full", w.run(*home, *offload("C")), "space", "do not format")
         remount(disk, "size=64m")
         exits(NOT_PROVED, "  and takes the roll once it has space", w.run(*home, *offload("C")))
+        w.unplug("U")
         exits(0, "  which a passphrase command unlocks", w.run(*home, *restore("C", "T:\\C")))
         same(w.folder / "card-C", disk / "C", "  byte for byte")
 
