@@ -5,6 +5,7 @@
 #include "console.h"
 
 #include <errno.h>
+#include <stdatomic.h>
 #include <string.h>
 #include <windows.h>
 
@@ -22,6 +23,8 @@ static struct { /* the rest of the line that was typed last; only one thread rea
     char text[3 * LINE_UNITS];
     size_t at, len;
 } typed;
+
+static atomic_bool reading, interrupted;
 
 static int fail(int why)
 {
@@ -93,14 +96,17 @@ static ssize_t read_line(HANDLE console, char *to, size_t room)
     DWORD units = 0;
     int why = 0, len = 0;
 
+    reading = true;
     do {
-        if (!ReadConsoleW(console, wide, LINE_UNITS, &units, NULL) || units == 0) {
+        if (interrupted || !ReadConsoleW(console, wide, LINE_UNITS, &units, NULL) || units == 0 ||
+            interrupted) {
             why = EINTR;
             break;
         }
         if (wide[units - 1] != L'\n')
             why = EMSGSIZE;
     } while (wide[units - 1] != L'\n');
+    reading = false;
     while (why == 0 && units > 0 && (wide[units - 1] == L'\n' || wide[units - 1] == L'\r'))
         units--;
     if (why == 0 && units > 0) {
@@ -156,6 +162,23 @@ static HANDLE open_console(const wchar_t *name)
 {
     return CreateFileW(name, GENERIC_READ | GENERIC_WRITE, FILE_SHARE_READ | FILE_SHARE_WRITE, NULL,
                        OPEN_EXISTING, 0, NULL);
+}
+
+/* A read waits for the end of a line, so this presses Enter. The line is discarded. */
+void sl_windows_console_interrupt(void)
+{
+    const KEY_EVENT_RECORD enter = { .bKeyDown = TRUE,
+                                     .wRepeatCount = 1,
+                                     .wVirtualKeyCode = VK_RETURN,
+                                     .uChar.UnicodeChar = L'\r' };
+    DWORD count = 0;
+
+    interrupted = true;
+    if (!reading)
+        return;
+    HANDLE in = open_console(L"CONIN$");
+    (void)WriteConsoleInputW(in, &(INPUT_RECORD){ KEY_EVENT, { .KeyEvent = enter } }, 1, &count);
+    (void)CloseHandle(in);
 }
 
 ssize_t sl_windows_ask(void *, const char *prompt, void *to, size_t room)

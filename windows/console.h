@@ -23,5 +23,8 @@ ssize_t sl_windows_console_read(void *console, void *to, size_t count);
 /* Returns 1 once the user has begun to type, or 0 after `ms`. */
 int sl_windows_console_ready(void *console, unsigned ms);
 
+/* Makes the current read, and every later one, fail with EINTR. Any thread may call it. */
+void sl_windows_console_interrupt(void);
+
 /* The `ask` of struct sl_os. */
 ssize_t sl_windows_ask(void *self, const char *prompt, void *to, size_t room);

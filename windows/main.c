@@ -100,9 +100,6 @@ int wmain(void)
         argv[argc++] = argv[1];
         argv[1] = web;
     }
-    /* Sleep would interrupt an offload. The window only waits; its commands come here too. */
-    if (argc > 1 && strcmp(argv[1], web) != 0)
-        (void)SetThreadExecutionState(ES_CONTINUOUS | ES_SYSTEM_REQUIRED);
 
     const int status = sl_main(argc, argv);
     if (status != 0 && clicked && own_console && !sl_cli_is_stopping())

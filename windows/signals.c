@@ -67,6 +67,7 @@ static void request_stop(void)
     if (!atomic_exchange(&stopping, true)) {
         print(SL_CLI_READY_STOPPING); /* first, so that it cannot follow the verdict */
         sl_stop(running);
+        sl_windows_console_interrupt();
         return;
     }
     print(SL_CLI_READY_LAST);

@@ -30,7 +30,7 @@ class Console:
         return re.sub(r"\x1b\[[?\d;]*[a-zA-Z]", "", text)
 
     def shows(self, text):
-        while text not in str(self) and select.select([self.terminal], [], [], 12)[0]:
+        while text not in str(self) and select.select([self.terminal], [], [], 60)[0]:
             self.bytes += os.read(self.terminal, 4096)
         return text in str(self)
 

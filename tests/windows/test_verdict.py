@@ -33,6 +33,7 @@ def guided(w, roll, *, pulls):
         if pulls and action in ("pull", "return"):
             letter = "K" if what == "card" else KEEPERS[step["keepers"][0]]
             (w.unplug if action == "pull" else w.drive)(letter)
+            time.sleep(1.1)  # Wine keeps its list of drives for a second
         process.stdin.write(b"stop\r\n" if step["again"] else
                             b"no\r\n" if action == "eject" else b"yes\r\n")
     return process.done()
