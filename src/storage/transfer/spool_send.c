@@ -251,7 +251,8 @@ void sl_sending_say(struct sl_sending *s)
                     "the "
                     "waiting data, but does not count until a check has verified it"),
             l->info->alias);
-        if (weak)
+        /* On Windows, the verdict of an offload says itself what was read back. */
+        if (weak && !(s->in.os->proves_nothing && s->in.card_count > 0))
             voice->say(voice->who, SL_SAY_WARNING, text);
     }
 }
