@@ -46,7 +46,7 @@ that "translations__are_in_it" french
 openssl req -x509 -newkey ed25519 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 \
     -keyout key.pem -out ours.pem 2>/dev/null
 openssl req -x509 -newkey ed25519 -nodes -subj /CN=other -keyout unused -out other.pem 2>/dev/null
-mkfifo port
+mkfifo listening
 python3 -c 'import http.server, ssl
 class Refusing(http.server.BaseHTTPRequestHandler):
     def send_error(self, *_): super().send_error(401)
@@ -55,9 +55,9 @@ tls.load_cert_chain("ours.pem", "key.pem")
 server = http.server.HTTPServer(("127.0.0.1", 0), Refusing)
 server.socket = tls.wrap_socket(server.socket, server_side=True)
 print(server.server_port, flush=True)
-server.serve_forever()' >port 2>/dev/null &
+server.serve_forever()' >listening 2>/dev/null &
 server=$!
-read -r port <port
+read -r port <listening
 trusting() { # CERTIFICATE BUNDLE REASON: only a trusted server gets as far as refusing the login
     rm -rf root/etc && install -D -m 644 "$1" "root/$2" &&
         prints "\"$3\"" --json keeper try "davs://ana@127.0.0.1:$port/film" --access /home/login
