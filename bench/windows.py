@@ -39,8 +39,8 @@ def one_round(w: Any, program: list[str], windows: bool) -> Figures:
 
     measure("init", "init", "film", "--need", "3", "--locker", "camera", "--no-passphrase",
             *(f"--keeper={k}={place(k)},device={k}" for k in LETTERS))
-    measure("start", "--version")
-    cases = [("", "K", []), (", --low-memory", "L", ["--low-memory"]), (", small files", "M", [])]
+    cases: list[tuple[str, str, list[str]]] = [
+        ("", "K", []), (", --low-memory", "L", ["--low-memory"]), (", small files", "M", [])]
     for name, card, options in cases:
         measure("offload" + name, "offload", place(card), "--to=camera", "--roll", card, *options)
     for letter in LETTERS[:2]:
@@ -55,20 +55,23 @@ def one_round(w: Any, program: list[str], windows: bool) -> Figures:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--safelight", required=True, type=os.path.abspath)
+    parser.add_argument("--safelight", required=True)
     parser.add_argument("--mib", type=int, default=1024, help="size of the card")
     parser.add_argument("--files", type=int, default=2000, help="number of small files")
     parser.add_argument("--rounds", type=int, default=3)
     args = parser.parse_args()
 
     with WINE["Wine"]() as w:
+        w.run("--version")  # starts Wine's services
+        # Before the cards are made: a child's peak includes this script's own.
+        idle = timed([WINE["LOADER"], WINE["PROGRAM"], "--version"], w.env, at=w.stick)
+        print(f"The exe with Wine takes {idle.peak:.0f} MiB to print its version.\n")
         for letter in "KL":
             make_card(w.drive(letter), args.mib)
         small = w.drive("M")
         for number in range(args.files):
             fill(small / f"{number // 500}/{number}.dng", 20_000)
-        w.run("--version")  # starts Wine's services
-        rounds = [(one_round(w, [args.safelight], False),
+        rounds = [(one_round(w, [os.path.abspath(args.safelight)], False),
                    one_round(w, [WINE["LOADER"], WINE["PROGRAM"]], True))
                   for _ in range(args.rounds)]
 
