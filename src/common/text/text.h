@@ -93,8 +93,8 @@ sl_rc sl_text_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
 #define SL_WORD_MAX  255u /* bytes; a longer word is skipped and counts as SL_GAP_END */
 
 /* sl_text_words() calls `each` for every word of any text (an edit list, XML, a letter) in UTF-8 or
- * UTF-16. `word` is normalised for comparison with file names: lower case, NFC, and with URL (%20)
- * and XML (&amp;) escapes decoded. `written` keeps the original letters. `gap` describes the
+ * UTF-16. `word` is normalised for comparison with file names: lower case, NFC, and with URL (%20),
+ * XML (&amp;) and JSON escapes decoded. `written` keeps the original letters. `gap` describes the
  * separators before the word. A final call with an empty word marks the end. Fails if `each` fails
  * or if out of memory. */
 typedef sl_rc sl_text_word(void *who, const char *word, const char *written, unsigned gap,

@@ -33,8 +33,7 @@ static bool is_named(struct sl_view *rest, uint8_t *ret)
         const char *code;
         uint8_t is;
     } codes[] = {
-        { "&amp;", '&' },  { "&lt;", '<' },    { "&gt;", '>' },
-        { "&quot;", '"' }, { "&apos;", '\'' }, { "&#39;", '\'' },
+        { "&amp;", '&' }, { "&lt;", '<' }, { "&gt;", '>' }, { "&quot;", '"' }, { "&apos;", '\'' },
     };
 
     for (size_t i = 0; i < sizeof codes / sizeof *codes; i++) {
@@ -48,6 +47,64 @@ static bool is_named(struct sl_view *rest, uint8_t *ret)
     return false;
 }
 
+/* One "\u00e9" at `offset`; 0 if there is none. */
+static uint32_t json_unit(struct sl_view text, size_t offset)
+{
+    uint8_t unit[2];
+
+    if (text.len < offset + 6 || memcmp(text.at + offset, "\\u", 2) != 0 ||
+        !sl_hex_read_any((struct sl_view){ text.at + offset + 2, 4 }, unit, 2))
+        return 0;
+    return (uint32_t)unit[0] << 8 | unit[1];
+}
+
+static size_t json_escape(struct sl_view text, uint32_t *ret)
+{
+    const uint32_t first = json_unit(text, 0), second = json_unit(text, 6);
+    const bool pair = first >= 0xd800 && first < 0xdc00 && second >= 0xdc00 && second < 0xe000;
+
+    *ret = pair ? 0x10000 + ((first - 0xd800) << 10) + (second - 0xdc00) : first;
+    return pair ? 12 : 6;
+}
+
+/* "&#233;" or "&#xE9;" */
+static size_t xml_escape(struct sl_view text, uint32_t *ret)
+{
+    char code[12] = "", *end = NULL;
+
+    memcpy(code, text.at, text.len < sizeof code ? text.len : sizeof code - 1);
+    const bool hex = code[2] == 'x';
+    *ret = (uint32_t)strtoull(code + (hex ? 3 : 2), &end, hex ? 16 : 10);
+    return code[1] == '#' && *end == ';' ? (size_t)(end - code) + 1 : 0;
+}
+
+/* Decodes an escaped character to UTF-8, and returns its length; 0 if there is none. */
+static size_t next_escape(struct sl_view *rest, uint8_t ret[4])
+{
+    uint32_t point = 0;
+    size_t len = 0;
+
+    if (rest->len > 1 && memcmp(rest->at, "\\\\", 2) == 0) { /* the second starts no escape */
+        point = '\\';
+        len = 2;
+    } else if (*rest->at == '\\') {
+        len = json_escape(*rest, &point);
+    } else if (*rest->at == '&') {
+        len = xml_escape(*rest, &point);
+    }
+    if (len == 0 || point < ' ' || !utf8proc_codepoint_valid((utf8proc_int32_t)point))
+        return 0;
+    *rest = (struct sl_view){ rest->at + len, rest->len - len };
+    return (size_t)utf8proc_encode_char((utf8proc_int32_t)point, ret);
+}
+
+/* "%04d" stands for a frame number, not for a control character and a "d". */
+static bool is_frame_pattern(struct sl_view text)
+{
+    return text.len > 3 && text.at[1] == '0' && text.at[2] >= '1' && text.at[2] <= '9' &&
+           text.at[3] == 'd';
+}
+
 /* The next one. True: it stood there as a code, and ends no value. */
 static bool next_byte(struct sl_view *rest, uint8_t *ret)
 {
@@ -55,8 +112,8 @@ static bool next_byte(struct sl_view *rest, uint8_t *ret)
 
     if (*at == '&' && is_named(rest, ret))
         return true;
-    bool coded =
-        *at == '%' && rest->len > 2 && sl_hex_read_any((struct sl_view){ at + 1, 2 }, ret, 1);
+    bool coded = *at == '%' && rest->len > 2 && !is_frame_pattern(*rest) &&
+                 sl_hex_read_any((struct sl_view){ at + 1, 2 }, ret, 1);
     size_t len = coded ? 3 : 1;
     *ret = coded ? *ret : *at;
     *rest = (struct sl_view){ at + len, rest->len - len };
@@ -136,25 +193,50 @@ static sl_rc end_word(struct splitting *s, struct sl_err *err)
     return SL_OK;
 }
 
+/* Removes a no-break or wide space from the end of the word. Its bytes may have been escaped one
+ * by one, so it is known only when the last one has arrived. */
+static bool drop_wide_space(struct splitting *s)
+{
+    for (size_t bytes = 2, len = 0; bytes <= 3 && bytes <= s->len; bytes++) {
+        const struct sl_view end = { (const uint8_t *)s->word + s->len - bytes, bytes };
+        if (text_is_blank(sl_utf8_point(end, &len)) && len == bytes) {
+            s->len -= bytes;
+            return true;
+        }
+    }
+    return false;
+}
+
+static sl_rc take_byte(struct splitting *s, uint8_t b, bool coded, struct sl_err *err)
+{
+    unsigned gap = gap_of(b, coded);
+
+    if (gap == 0) {
+        if (s->len == 0 && s->tag && s->quote == 0)
+            s->gap |= SL_GAP_TAG;
+        s->too_long |= s->len == SL_WORD_MAX;
+        if (!s->too_long)
+            s->word[s->len++] = (char)b;
+        if (b < 0x80 || !drop_wide_space(s))
+            return SL_OK;
+        gap = SL_GAP_SPACE;
+    }
+    SL_TRY(end_word(s, err));
+    s->gap |= gap;
+    if (!coded)
+        follow_tag(s, b);
+    return SL_OK;
+}
+
 static sl_rc split(struct splitting *s, struct sl_err *err)
 {
     s->gap = SL_GAP_LINE | SL_GAP_END;
     while (s->rest.len > 0) {
-        uint8_t b = 0;
-        bool coded = next_byte(&s->rest, &b);
-        unsigned gap = gap_of(b, coded);
-        if (gap == 0) {
-            if (s->len == 0 && s->tag && s->quote == 0)
-                s->gap |= SL_GAP_TAG;
-            s->too_long |= s->len == SL_WORD_MAX;
-            if (!s->too_long)
-                s->word[s->len++] = (char)b;
-            continue;
-        }
-        SL_TRY(end_word(s, err));
-        s->gap |= gap;
-        if (!coded)
-            follow_tag(s, b);
+        uint8_t bytes[4];
+        const size_t escaped = next_escape(&s->rest, bytes);
+        const bool coded = escaped > 0 || next_byte(&s->rest, bytes);
+        for (size_t i = 0; i == 0 || i < escaped; i++)
+            SL_TRY(take_byte(s, bytes[i], coded, err));
     }
     SL_TRY(end_word(s, err));
     return s->each(s->who, "", "", s->gap | SL_GAP_LINE | SL_GAP_END, err);

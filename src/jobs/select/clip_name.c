@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reduces a clip's name to the part that editing programs preserve, and recognises footage and
- * proxy clips by extension and folder.
+ * Computes the keys of stored files and of written names: folds the text, and removes extensions,
+ * frame numbers and the suffixes that editing programs add. camera_names.c has the cameras' rules.
  */
 #include "select/clip_name.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "select/camera_names.h"
+#include "text/text.h"
+
+#define NUMBER_DIGITS_MAX 18u /* fits in 64 bits */
 
 static const char *const FOOTAGE[] = {
     "360", "3gp", "aif", "aiff", "ari",  "arx",  "avi", "braw", "braw2", "bwf",  "cine",
@@ -85,4 +91,376 @@ void sl_clip_shape(const char *key, char ret[SL_CLIP_SHAPE])
                         : key[i] >= 'a' && key[i] <= 'z' ? 'a'
                                                          : key[i]);
     ret[i] = '\0';
+}
+
+/* ---- names and extensions ---- */
+
+#define IS_IN(word, list) is_one_of(word, list, sizeof(list) / sizeof *(list))
+
+static const char *const SOUNDS[] = { "aac", "aif", "aiff", "bwf",  "flac",
+                                      "m4a", "mp3", "ogg",  "opus", "wav" };
+static const char *const RAW_VIDEO[] = { "braw", "braw2", "crm", "nev", "r3d" };
+static const char *const RENDERED[] = { "bmp", "cin", "j2c", "jp2", "png", "tga", "tif", "tiff" };
+static const char *const PHOTOS[] = { "arw",  "cr2", "cr3", "gif", "gpr", "heic", "heif", "hif",
+                                      "jpeg", "jpg", "nef", "orf", "raf", "rw2",  "webp" };
+
+static enum sl_clip_role role_of(const char *ending)
+{
+    if (IS_IN(ending, FRAMES) || IS_IN(ending, RENDERED) || IS_IN(ending, PHOTOS))
+        return SL_CLIP_STILL;
+    if (IS_IN(ending, SOUNDS))
+        return SL_CLIP_SOUND;
+    if (IS_IN(ending, COPIES))
+        return SL_CLIP_PROXY;
+    return IS_IN(ending, FOOTAGE) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
+}
+
+struct folded {
+    char *text;
+    size_t len, capacity;
+};
+
+static sl_rc append_word(void *who, const char *word, const char *written, unsigned gap,
+                         struct sl_err *err)
+{
+    struct folded *f = who;
+    const size_t len = strlen(word);
+
+    (void)written;
+    (void)err;
+    if (len == 0 || f->len + len + 2 > f->capacity)
+        return SL_OK;
+    if (f->len > 0)
+        f->text[f->len++] = (gap & SL_GAP_PATH) != 0 ? '/' : ' ';
+    memcpy(f->text + f->len, word, len + 1);
+    f->len += len;
+    return SL_OK;
+}
+
+sl_rc sl_clip_fold(const char *text, char *ret, size_t capacity, struct sl_err *err)
+{
+    struct folded f = { .text = ret, .capacity = capacity };
+
+    ret[0] = '\0';
+    return sl_text_name_words(sl_view_of(text), append_word, &f, err);
+}
+
+/* Leaves a byte free for the '#' of a series. */
+static void copy_key(char to[SL_CLIP_KEY_BYTES], const char *from)
+{
+    const size_t len = strnlen(from, SL_CLIP_KEY_BYTES - 2);
+
+    memcpy(to, from, len);
+    to[len] = '\0';
+}
+
+/* Where the run of characters from `set` begins that ends at `end`. */
+static size_t run_start(const char *text, size_t end, const char *set)
+{
+    while (end > 0 && strchr(set, text[end - 1]) != NULL)
+        end--;
+    return end;
+}
+
+#define DIGITS     "0123456789"
+#define SEPARATORS " ._-"
+
+/* `folder` begins and ends with a slash. */
+static sl_rc split_path(const char *path, char folder[SL_MENTION_BYTES],
+                        char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
+{
+    folder[0] = '/';
+    SL_TRY(sl_clip_fold(path, folder + 1, SL_MENTION_BYTES - 1, err));
+    char *last = strrchr(folder, '/') + 1;
+    copy_key(name, last);
+    *last = '\0';
+    name[run_start(name, strlen(name), ". ")] = '\0'; /* the full stop of a sentence */
+    return SL_OK;
+}
+
+/* Removes the extension from `name`, and returns what it says about the file. */
+static struct sl_clip_traits take_ending(char *name)
+{
+    struct sl_clip_traits is = { .role = SL_CLIP_OTHER };
+    const size_t end = strlen(name), at = run_start(name, end, "abcdefghijklmnopqrstuvwxyz" DIGITS);
+
+    if (at < 2 || at == end || end - at >= SL_ENDING_BYTES || name[at - 1] != '.')
+        return is;
+    memcpy(is.ending, name + at, end - at);
+    name[run_start(name, at - 1, " ")] = '\0';
+    is.role = role_of(is.ending);
+    is.raw = IS_IN(is.ending, RAW_VIDEO);
+    return is;
+}
+
+/* Removes one suffix that an editing program added, with its counter. */
+static bool drop_suffix(char *name)
+{
+    /* Avid's are ordinary words, so they count only after a dot: "car_new" is not "car". */
+    static const char *const after_dot[] = { "new", "old",      "sub",        "sync",
+                                             "grp", "exported", "transcoded", "consolidated" };
+    static const char *const anywhere[] = { "proxy",  "proxies", "prox",    "prx",    "pxy",
+                                            "lowres", "copy",    "subclip", "merged", "fcp" };
+    char word[16];
+    const size_t end = run_start(name, run_start(name, strlen(name), DIGITS), SEPARATORS);
+    const size_t start = run_start(name, end, "abcdefghijklmnopqrstuvwxyz");
+    const size_t kept = run_start(name, start, SEPARATORS);
+
+    if (kept == 0 || kept == start || end - start >= sizeof word)
+        return false;
+    memcpy(word, name + start, end - start);
+    word[end - start] = '\0';
+    if (!IS_IN(word, anywhere) && !(name[start - 1] == '.' && IS_IN(word, after_dot)))
+        return false;
+    name[kept] = '\0';
+    return true;
+}
+
+/* ---- frames and numbered stills ---- */
+
+/* Cuts a name whose number begins at `at` to its sequence's key. Bare numbers share the key "#". */
+static void cut_to_sequence(char *key, size_t at)
+{
+    key[run_start(key, at, SEPARATORS)] = '\0';
+    if (key[0] == '\0')
+        memcpy(key, "#", 2);
+}
+
+static void cut_to_series(char *key, size_t at)
+{
+    memcpy(key + run_start(key, at, SEPARATORS), "#", 2);
+}
+
+static bool is_folder_named(const char *folder, const char *name, size_t len)
+{
+    const size_t end = strlen(folder) - 1;
+
+    return end > len && folder[end - len - 1] == '/' && memcmp(folder + end - len, name, len) == 0;
+}
+
+/* Cameras number photos as they number frames, so a format that serves both needs more evidence. */
+static bool is_frame(const char *folder, const char *stem, size_t at, const char *ending)
+{
+    const size_t prefix = run_start(stem, at, SEPARATORS);
+    const bool dng = strcmp(ending, "dng") == 0;
+
+    if (strlen(stem + at) < 4)
+        return false;
+    if (IS_IN(ending, FRAMES) && !dng)
+        return true;
+    if (sl_camera_is_photo(folder, stem))
+        return false;
+    if (dng)
+        return prefix < at || at == 0;
+    return IS_IN(ending, RENDERED) &&
+           ((at > 0 && stem[at - 1] == '.') || is_folder_named(folder, stem, prefix));
+}
+
+/* ---- a stored file ---- */
+
+static void describe_picture(const char *folder, struct sl_clip_file *file)
+{
+    const size_t end = strlen(file->stem), at = run_start(file->stem, end, DIGITS);
+
+    if (is_frame(folder, file->stem, at, file->is.ending)) {
+        file->is.role = SL_CLIP_FRAME;
+        cut_to_sequence(file->key, at);
+    } else if (at < end && end - at <= NUMBER_DIGITS_MAX) {
+        file->is.number = strtoull(file->stem + at, NULL, 10);
+        copy_key(file->series, file->stem);
+        cut_to_series(file->series, at);
+    }
+}
+
+/* Changes the folder of a proxy clip to that of its original. */
+static void leave_proxy_folder(char *folder)
+{
+    if (is_folder_named(folder, "proxy", strlen("proxy")))
+        folder[strlen(folder) - strlen("proxy/")] = '\0';
+}
+
+sl_rc sl_clip_file_of(const char *path, struct sl_clip_file *ret, struct sl_err *err)
+{
+    char folder[SL_MENTION_BYTES];
+
+    SL_TRY(split_path(path, folder, ret->stem, err));
+    ret->is = take_ending(ret->stem);
+    ret->series[0] = '\0';
+    copy_key(ret->key, ret->stem);
+    if (ret->is.role == SL_CLIP_STILL) {
+        describe_picture(folder, ret);
+        return SL_OK;
+    }
+    if (ret->is.role == SL_CLIP_VIDEO && sl_clip_is_copy(ret->is.ending, folder)) {
+        ret->is.role = SL_CLIP_PROXY;
+        leave_proxy_folder(folder);
+        if (strstr(ret->key, "proxy") != NULL)
+            (void)drop_suffix(ret->key);
+    }
+    sl_camera_key(folder, ret->key, &ret->is);
+    return SL_OK;
+}
+
+/* ---- a written name ---- */
+
+static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
+{
+    if (keys->count < SL_CLIP_KEYS_MAX)
+        keys->at[keys->count++] = *key;
+}
+
+struct frame_pattern {
+    size_t at;    /* where it begins in the name */
+    size_t width; /* in digits; 0 if unknown */
+    uint64_t first, last;
+};
+
+/* "####", "@@@@", "%04d", "$F4", or "[0001-0240]", whose brackets were folded to spaces. */
+static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
+{
+    const size_t end = strlen(name), digits = run_start(name, end, DIGITS);
+    size_t at = run_start(name, end, "#@");
+
+    *ret = (struct frame_pattern){ .at = at, .width = end - at, .last = UINT64_MAX };
+    if (at < end)
+        return true;
+    if (end > 1 && name[end - 1] == 'd') {
+        at = run_start(name, end - 1, DIGITS);
+        ret->at = at > 0 ? at - 1 : 0;
+        ret->width = (size_t)strtoull(name + at, NULL, 10);
+        return name[ret->at] == '%';
+    }
+    if (digits >= 2 && strncmp(name + digits - 2, "$f", 2) == 0) {
+        ret->at = digits - 2;
+        return true;
+    }
+    if (digits == end || digits < 2 || name[digits - 1] != '-')
+        return false;
+    at = run_start(name, digits - 1, DIGITS);
+    *ret = (struct frame_pattern){ .at = run_start(name, at, " "),
+                                   .width = end - digits,
+                                   .first = strtoull(name + at, NULL, 10),
+                                   .last = strtoull(name + digits, NULL, 10) };
+    return at < digits - 1 && (at == 0 || name[at - 1] == ' ');
+}
+
+static void add_pattern_keys(struct sl_clip_keys *keys, const struct sl_clip_key *exact,
+                             const struct frame_pattern *pattern)
+{
+    struct sl_clip_key key = *exact;
+
+    key.scope = SL_CLIP_FRAMES;
+    cut_to_sequence(key.key, pattern->at);
+    add_key(keys, &key);
+    key = *exact;
+    key.scope = SL_CLIP_SERIES;
+    key.first = pattern->first;
+    key.last = pattern->last;
+    cut_to_series(key.key, pattern->at);
+    add_key(keys, &key);
+}
+
+/* In "G001%04d", the digits before the pattern are the start of each file's number. */
+static bool widen_pattern(const char *name, struct frame_pattern *pattern)
+{
+    const size_t at = run_start(name, pattern->at, DIGITS);
+    uint64_t scale = 1;
+
+    if (at == pattern->at || pattern->width == 0 || pattern->width > NUMBER_DIGITS_MAX ||
+        pattern->at - at + pattern->width > NUMBER_DIGITS_MAX)
+        return false;
+    for (size_t i = 0; i < pattern->width; i++)
+        scale *= 10;
+    const uint64_t base = strtoull(name + at, NULL, 10) * scale;
+    pattern->at = at;
+    pattern->first += base;
+    pattern->last = base + (pattern->last < scale ? pattern->last : scale - 1);
+    return true;
+}
+
+static void add_frame_keys(struct sl_clip_keys *keys, const struct sl_clip_key *exact)
+{
+    const size_t end = strlen(exact->key), at = run_start(exact->key, end, DIGITS);
+    struct frame_pattern pattern;
+
+    if (find_frame_pattern(exact->key, &pattern)) {
+        add_pattern_keys(keys, exact, &pattern);
+        if (widen_pattern(exact->key, &pattern))
+            add_pattern_keys(keys, exact, &pattern);
+    } else if (end - at >= 4 &&
+               (exact->is.role == SL_CLIP_STILL || (exact->is.ending[0] == '\0' && at > 0))) {
+        struct sl_clip_key key = *exact;
+        key.scope = SL_CLIP_FRAMES;
+        cut_to_sequence(key.key, at);
+        add_key(keys, &key);
+    }
+}
+
+/* The name itself, then the clip of which it may be one file. */
+static void add_keys(struct sl_clip_keys *keys, const char *folder, const struct sl_clip_key *exact)
+{
+    struct sl_clip_key key = *exact;
+
+    sl_camera_key(folder, key.key, &key.is);
+    const bool changed = strcmp(key.key, exact->key) != 0;
+    if (changed)
+        add_key(keys, exact);
+    add_key(keys, &key);
+    if (!changed && sl_camera_guess_key(key.key, &key.is)) {
+        key.scope = key.is.part > 0 ? SL_CLIP_PARTS : SL_CLIP_ANY;
+        add_key(keys, &key);
+    }
+    add_frame_keys(keys, exact);
+}
+
+/* "C0001.MP4" is left of "C0001.MP4.new.01" and of "C0001.MP4.mov". */
+static bool drop_media_ending(struct sl_clip_key *key)
+{
+    const char *dot = strrchr(key->key, '.');
+
+    if (dot == NULL || dot == key->key || role_of(dot + 1) == SL_CLIP_OTHER)
+        return false;
+    key->is = take_ending(key->key);
+    return true;
+}
+
+sl_rc sl_clip_keys_of(const char *written, struct sl_clip_keys *ret, struct sl_err *err)
+{
+    char folder[SL_MENTION_BYTES];
+    struct sl_clip_key whole = { .scope = SL_CLIP_ANY };
+
+    SL_TRY(split_path(written, folder, whole.key, err));
+    leave_proxy_folder(folder);
+    struct sl_clip_key key = whole;
+    key.is = take_ending(key.key);
+    ret->count = 0;
+    add_keys(ret, folder, &key);
+    if (key.is.role == SL_CLIP_OTHER && key.is.ending[0] != '\0') {
+        key = whole; /* the dot may be part of the name: "Scene 1.2" */
+        add_keys(ret, folder, &key);
+    }
+    while (ret->count < SL_CLIP_KEYS_MAX && (drop_media_ending(&key) || drop_suffix(key.key)))
+        add_keys(ret, folder, &key);
+    return SL_OK;
+}
+
+bool sl_clip_fits(const struct sl_clip_key *key, const struct sl_clip_traits *file)
+{
+    const struct sl_clip_traits *written = &key->is;
+    const bool same = written->ending[0] == '\0' || strcmp(written->ending, file->ending) == 0;
+
+    if (key->scope == SL_CLIP_SERIES)
+        return same && file->role == SL_CLIP_STILL && file->number >= key->first &&
+               file->number <= key->last;
+    if (key->scope == SL_CLIP_FRAMES)
+        return file->role == SL_CLIP_FRAME && (same || !IS_IN(written->ending, PHOTOS));
+    if (key->scope == SL_CLIP_PARTS && file->part == 0)
+        return false;
+    if (written->codec != 0 && file->codec != 0 && written->codec != file->codec)
+        return false;
+    if (file->role == SL_CLIP_OTHER || file->role == SL_CLIP_STILL)
+        return same && (written->codec == 0 || written->codec == 'p');
+    /* Footage is converted for editing, so its extension proves nothing. */
+    return same || IS_IN(written->ending, FRAMES) ||
+           (written->role != SL_CLIP_OTHER && written->role != SL_CLIP_STILL);
 }

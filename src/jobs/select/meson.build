@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'camera_names.c',
   'clip_name.c',
   'complete_roll.c',
   'find_by_name.c',

@@ -14,7 +14,8 @@
 
 #include "text/text.h"
 
-#define LINE_WORDS 5u /* of an event, until it is known for one */
+#define LINE_WORDS  5u /* of an event, until it is known for one */
+#define ADDED_WORDS 2u /* that a frame range or a suffix adds to a stored name */
 
 struct reading {
     sl_mention_each *each;
@@ -190,6 +191,7 @@ sl_rc sl_mentions_read(struct sl_view file, size_t most, sl_mention_each *each, 
     SL_TRY(sl_have(r, err));
     r->each = each;
     r->who = who;
+    most += ADDED_WORDS;
     r->most = most < SL_MENTION_WORDS ? most : SL_MENTION_WORDS;
     sl_rc rc = sl_text_words(file, take_word, r, err);
     free(r);

@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Rules that lead from one file of a clip to the clip's key. card/camera_patterns.c has the pattern
+ * matcher and the source of each manufacturer's names. Its own table needs a whole card; these
+ * rules also work on a name that an editor has moved to another folder or converted.
+ */
+#include "select/camera_names.h"
+
+#include <string.h>
+
+#include "card/camera_patterns.h"
+
+struct rule {
+    const char *name;       /* pattern of the name without its extension */
+    const char *folder;     /* pattern of the folder; NULL: any */
+    const char *ending;     /* NULL: any */
+    const char *overlay;    /* replaces the start of the name, except where it has '?' */
+    size_t drop, keep;      /* bytes to remove from the end, or to keep at the start */
+    enum sl_clip_role role; /* SL_CLIP_OTHER: unchanged */
+    char codec;
+    bool from_zero; /* the first part has the number 0, or none */
+    bool more;      /* later rules apply to the result */
+};
+
+#define CANON_LONG  "@@@@@@^###?!!!!!!_!!!!!!??_"
+#define CANON_SHORT "@@@@^###?!!!!!!??_"
+#define RED         "@@@@_^###_??????"
+#define INSTA360    "_!!!!!!!!_!!!!!!_!!_###"
+
+static const struct rule VIDEO_RULES[] = {
+    /* Sony: proxy clips, XDCAM EX, HDV */
+    { .name = "?*S!!", .folder = "SUB/", .drop = 3, .role = SL_CLIP_PROXY },
+    { .name = "?*_%%", .folder = "CLPR/*/", .drop = 3 },
+    { .name = "&&_####_!!!!-!!-!!_!!!!!!", .keep = 7 },
+    /* Panasonic P2: two digits for the channel */
+    { .name = "?*!!", .folder = "CONTENTS/AUDIO/", .drop = 2, .role = SL_CLIP_SOUND },
+    { .name = "!!!!??##", .folder = "AUDIO/", .ending = "mxf", .drop = 2, .role = SL_CLIP_SOUND },
+    /* RED */
+    { .name = "?*_%%%", .ending = "r3d", .drop = 4 },
+    { .name = RED "_%%%", .drop = 4 },
+    { .name = RED "_^", .ending = "mov", .drop = 2, .role = SL_CLIP_PROXY },
+    /* Canon XF. The letter after the clip number names the codec, so a proxy clip's may differ. */
+    { .name = "@@####%%", .folder = "CLIPS!!!/*/", .drop = 2 },
+    { .name = CANON_LONG "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .more = true },
+    { .name = CANON_SHORT "*_PROXY", .drop = 6, .role = SL_CLIP_PROXY, .more = true },
+    { .name = CANON_SHORT "*_P", .drop = 2, .role = SL_CLIP_PROXY, .more = true },
+    { .name = CANON_LONG "*_%%%", .drop = 4, .more = true },
+    { .name = CANON_LONG "*", .overlay = "??????????_" },
+    { .name = CANON_SHORT "*_%%%", .drop = 4 },
+    { .name = CANON_SHORT "*_%%", .drop = 3 },
+    { .name = CANON_SHORT "CANON%%", .drop = 2 },
+    /* GoPro. The name of a proxy clip does not show the codec of its original. */
+    { .name = "GOPR####", .codec = 'p', .from_zero = true },
+    { .name = "GP%%####", .overlay = "gopr", .codec = 'p', .from_zero = true },
+    { .name = "GH%%####", .overlay = "gopr", .codec = 'h' },
+    { .name = "GX%%####", .overlay = "gopr", .codec = 'x' },
+    { .name = "GS%%####", .overlay = "gopr", .codec = 's' },
+    { .name = "GL%%####", .overlay = "gopr", .role = SL_CLIP_PROXY },
+    { .name = "GH^^####", .codec = 'h' },
+    { .name = "GX^^####", .overlay = "gh", .codec = 'x' },
+    { .name = "GL^^####", .overlay = "gh", .role = SL_CLIP_PROXY },
+    /* Insta360: one file for each lens */
+    { .name = "LRV" INSTA360, .overlay = "vid", .role = SL_CLIP_PROXY, .more = true },
+    { .name = "VID" INSTA360, .overlay = "vid_????????_??????_00" },
+    /* Z CAM */
+    { .name = "????####_%%%%_!!!!!!!!!!!!*", .keep = 8, .from_zero = true },
+    { .name = NULL },
+};
+
+/* The tracks of a take: Zoom, Sound Devices, Tascam. */
+static const struct rule SOUND_RULES[] = {
+    { .name = "ZOOM####_*", .keep = 8 },     { .name = "&&&&&&_###_TR*", .keep = 10 },
+    { .name = "*!!!_TR?", .drop = 4 },       { .name = "*!!!_TR??", .drop = 5 },
+    { .name = "*!!!_TR?_?", .drop = 6 },     { .name = "MIXPRE-###_*", .keep = 10 },
+    { .name = "TASCAM_####_*", .keep = 11 }, { .name = "TASCAM_####S!*", .keep = 11 },
+    { .name = "DR&&&&_####_*", .keep = 11 }, { .name = "DR&&&&_####S!*", .keep = 11 },
+    { .name = "&&&&&&_####_*", .keep = 11 }, { .name = NULL },
+};
+
+static const struct rule OTHER_RULES[] = {
+    { .name = "*", .folder = "CONTENTS/CLIP/", .ending = "xml", .role = SL_CLIP_INDEX },
+    { .name = NULL },
+};
+
+/* Narrower than the rules with a folder, so that "Scene101" is not taken for "Scene1". */
+static const struct rule GUESSES[] = {
+    { .name = "*!!S0!", .drop = 3, .role = SL_CLIP_PROXY },
+    { .name = "*_!!!!!!??S0!", .drop = 3, .role = SL_CLIP_PROXY },
+    { .name = "!!!???0!", .drop = 2, .role = SL_CLIP_SOUND },
+    { .name = "!!!???1!", .drop = 2, .role = SL_CLIP_SOUND },
+    { .name = "@@####%%", .drop = 2 },
+    { .name = "?*_%%", .drop = 3 },
+    { .name = "?*_%%%", .drop = 4 },
+    { .name = NULL },
+};
+
+static bool folder_matches(const char *pattern, const char *folder)
+{
+    const struct sl_view path = { (const uint8_t *)folder, strlen(folder) - 1 };
+    struct sl_maker_found found;
+
+    return sl_maker_match(pattern, path, true, &found);
+}
+
+static bool apply_rule(const struct rule *rule, const char *folder, char *key,
+                       struct sl_clip_traits *is)
+{
+    struct sl_maker_found found;
+
+    if ((rule->ending != NULL && strcmp(rule->ending, is->ending) != 0) ||
+        (rule->folder != NULL && !folder_matches(rule->folder, folder)) ||
+        !sl_maker_match(rule->name, sl_view_of(key), false, &found))
+        return false;
+    key[rule->keep > 0 ? rule->keep : strlen(key) - rule->drop] = '\0';
+    for (size_t i = 0; rule->overlay != NULL && rule->overlay[i] != '\0'; i++)
+        if (rule->overlay[i] != '?')
+            key[i] = rule->overlay[i];
+    if (rule->role != SL_CLIP_OTHER && is->role != SL_CLIP_PROXY)
+        is->role = rule->role;
+    if (found.has_part || rule->from_zero)
+        is->part = found.part + (rule->from_zero ? 1 : 0);
+    is->codec = rule->codec;
+    return true;
+}
+
+static bool apply_rules(const struct rule *rules, const char *folder, char *key,
+                        struct sl_clip_traits *is)
+{
+    /* Cameras number their clips. This spares the work for most words of a scanned text. */
+    if (strpbrk(key, "0123456789") == NULL)
+        return false;
+    for (const struct rule *rule = rules; rule->name != NULL; rule++)
+        if (apply_rule(rule, folder, key, is) && !rule->more)
+            return true;
+    return false;
+}
+
+static bool may_be_video(const struct sl_clip_traits *is)
+{
+    return is->ending[0] == '\0' || is->role == SL_CLIP_VIDEO || is->role == SL_CLIP_PROXY;
+}
+
+void sl_camera_key(const char *folder, char *key, struct sl_clip_traits *is)
+{
+    if (may_be_video(is) && apply_rules(VIDEO_RULES, folder, key, is))
+        return;
+    const bool sound = is->ending[0] == '\0' || is->role == SL_CLIP_SOUND;
+    (void)apply_rules(sound ? SOUND_RULES : OTHER_RULES, folder, key, is);
+}
+
+bool sl_camera_guess_key(char *key, struct sl_clip_traits *is)
+{
+    return may_be_video(is) && is->part == 0 && apply_rules(GUESSES, "/", key, is);
+}
+
+bool sl_camera_is_photo(const char *folder, const char *stem)
+{
+    /* The DCF standard's eight characters, and the date and time that phones and drones write. */
+    static const char *const names[] = { "????####", "^^^_20!!!!!!*", "20!!!!!!_!!!!!!" };
+    struct sl_maker_found found;
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (sl_maker_match(names[i], sl_view_of(stem), false, &found))
+            return true;
+    return folder_matches("DCIM/!!!@@@@@/", folder) || folder_matches("DCIM/CAMERA*/", folder);
+}
