@@ -57,8 +57,8 @@ static void told__twice_counts_once(void)
 
 static void told__has_no_word_that_ffmpeg_would_obey(void)
 {
-    static const char *const bad[] = { "01:00:00:0",  "01:00:00:000", "-i /etc/passwd",
-                                       "aa:bb:cc:dd", "01;00:00:00",  "01:00:00:0\x1b" };
+    static const char *const bad[] = { "01:00:00:",   "01:00:00:00000", "-i /etc/passwd",
+                                       "aa:bb:cc:dd", "01;00:00:00",    "01:00:00:0\x1b" };
     char told[80];
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {

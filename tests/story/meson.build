@@ -116,6 +116,8 @@ foreach story, suites : {
 endforeach
 test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story proxy-relink', find_program('proxy_relink.py'), args: [safelight],
+  suite: 'long', protocol: 'tap', timeout: 600)
 test('story common-options', find_program('common_options.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story setup-checklist', find_program('setup_checklist.py'), args: [safelight],

@@ -20,13 +20,20 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, str
 sl_rc media_look_at(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const char *stream, struct sl_media_look *ret, struct sl_err *err);
 
+/* Reduce look->frames by the frames that an edit list hides. Reads the whole file, and may fail
+ * unless it is a MOV or MP4. */
+sl_rc media_count_shown_frames(const struct sl_os *os, const struct sl_reporter *voice, int file,
+                               const char *stream, struct sl_media_look *look, struct sl_err *err);
+
 struct media_making {
     const struct sl_os *os;
     const struct sl_reporter *voice;
     int clip;
     const char *const *args; /* ffmpeg's arguments, without the output; NULL-terminated */
     const struct sl_media_look *look;
-    uint64_t most; /* maximum size of the result in bytes */
+    bool may_be_trimmed; /* look->frames still includes frames that an edit list hides */
+    struct sl_view reel; /* name for the timecode track; may be empty */
+    uint64_t most;       /* maximum size of the result in bytes */
     const struct sl_media_sink *to;
     const struct sl_media_copying *watch; /* or NULL */
 };

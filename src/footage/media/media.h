@@ -9,7 +9,9 @@
 #include "base/os.h"
 #include "base/reporter.h"
 
-#define SL_MEDIA_WORD 32u
+#define SL_MEDIA_WORD       32u
+#define SL_MEDIA_REEL       128u
+#define SL_MEDIA_SOUNDS_MAX 62u /* with video and timecode, SL_MP4_TRACKS_MAX */
 
 struct sl_media_look {
     bool film;                 /* it has video that can be decoded here */
@@ -23,6 +25,10 @@ struct sl_media_look {
     bool unknown_film;                /* it has video in an unknown codec */
     char sound_codec[SL_MEDIA_WORD];  /* of the first track */
     char sound_begins[SL_MEDIA_WORD]; /* start time by the recorder's clock, "12:40:44"; or "" */
+
+    uint32_t rate;                         /* frames per second, rounded; 0: unknown */
+    uint8_t channels[SL_MEDIA_SOUNDS_MAX]; /* of each sound track; 0: unknown format */
+    char reel[SL_MEDIA_REEL];              /* not safe to print; or "" */
 };
 
 /* Get a clip's properties. `clip` is an open file; O_PATH is enough. SL_E_BROKEN: it cannot be
@@ -49,8 +55,11 @@ struct sl_media_copying { /* progress callback for a copy */
 };
 
 /* Make a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
- * sound tracks and timecode. SL_E_BROKEN: ffmpeg failed or a frame is missing; discard everything
- * that was written to the sink. Returns SL_E_CANCELLED as soon as `voice` asks to stop. */
+ * sound channels, timecode and reel name. SL_E_BROKEN: ffmpeg failed or a frame is missing;
+ * discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as `voice`
+ * asks to stop. */
 sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const struct sl_media_look *look, const struct sl_media_sink *to,
                     const struct sl_media_copying *watch, struct sl_err *err);
+/* Why the proxy of this clip lacks something, as a translated message; or NULL. */
+const char *sl_media_copy_omits(const struct sl_media_look *look);

@@ -18,4 +18,5 @@ sources = files(
   'scrub_streams.c',
   'scrub_tracks.c',
   'scrub_verify.c',
+  'shown_frames.c',
 )

@@ -365,6 +365,11 @@ uint64_t sl_mp4_frames(const struct sl_mp4 *m)
     return 0;
 }
 
+void sl_mp4_set_reel(struct sl_mp4 *m, struct sl_view reel)
+{
+    m->reel = reel;
+}
+
 uint64_t sl_mp4_front(const struct sl_mp4 *m)
 {
     return m->front;

@@ -29,6 +29,10 @@ uint64_t sl_mp4_frames(const struct sl_mp4 *m);
 #define SL_MP4_PATCH 8u
 uint64_t sl_mp4_front(const struct sl_mp4 *m);
 
+/* Give the timecode track a reel name, which FFmpeg writes only into MOV files. `reel` must remain
+ * valid until sl_mp4_end(). */
+void sl_mp4_set_reel(struct sl_mp4 *m, struct sl_view reel);
+
 /* Finish the file: append its index to `ret`, and fill `patch` with the bytes to write just before
  * sl_mp4_front(). SL_E_BROKEN: the file is incomplete. */
 sl_rc sl_mp4_end(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH], struct sl_buf *ret,

@@ -91,17 +91,24 @@ static bool has_all(const struct sl_media_look *look, uint64_t frames)
 
 static sl_rc end(struct making *c, struct sl_err *err)
 {
-    const struct sl_media_look *look = c->how->look;
+    const struct media_making *how = c->how;
+    struct sl_media_look look = *how->look;
     SL_AUTO_CLEAR(buf) index = sl_buf_upto(SIZE_MAX / 2);
     uint8_t patch[SL_MP4_PATCH];
 
     if (sl_child_wait(&c->ffmpeg, QUIET_MS) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read all of this file"));
-    if (!has_all(look, sl_mp4_frames(c->mp4)))
+        return sl_fail(err, SL_E_BROKEN,
+                       _("ffmpeg could not convert this file, and may not support its format"));
+    /* Counting reads the clip again, so it is done only now. If it fails, the first count holds. */
+    if (how->may_be_trimmed && !has_all(&look, sl_mp4_frames(c->mp4))) {
+        (void)media_count_shown_frames(how->os, how->voice, how->clip, "v:0", &look, NULL);
+        SL_TRY(sl_reporter_go_on(how->voice, err));
+    }
+    if (!has_all(&look, sl_mp4_frames(c->mp4)))
         return sl_fail(err, SL_E_BROKEN,
                        _("the converted video is incomplete or wrong: the original has %llu "
                          "frames, but the copy has %llu"),
-                       (unsigned long long)look->frames, (unsigned long long)sl_mp4_frames(c->mp4));
+                       (unsigned long long)look.frames, (unsigned long long)sl_mp4_frames(c->mp4));
     SL_TRY(sl_mp4_end(c->mp4, patch, &index, err));
     size_t front = (size_t)sl_mp4_front(c->mp4);
     memcpy(c->front.at + front - sizeof patch, patch, sizeof patch);
@@ -127,6 +134,7 @@ sl_rc media_make(const struct media_making *how, struct sl_err *err)
     bool over = false;
 
     SL_TRY(sl_mp4_new(&c.mp4, err));
+    sl_mp4_set_reel(c.mp4, how->reel);
     SL_TRY(begin(&c, err));
     while (!over) {
         SL_TRY(move(&c, &over, err));

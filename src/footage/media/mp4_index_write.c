@@ -8,7 +8,8 @@
 #include "base/message.h"
 #include "media/mp4_internal.h"
 
-#define DEPTH_MAX 8u
+#define DEPTH_MAX   8u
+#define TMCD_FIELDS 26u /* bytes of a timecode description before its `name` box */
 
 struct pen { /* after a failure it writes nothing more */
     struct sl_buf *to;
@@ -100,7 +101,30 @@ static void put_in_chunks(struct pen *p, const struct mp4_runs *r)
     end(p, box);
 }
 
-static void put_tables(struct pen *p, struct sl_view stbl, const struct mp4_track *t)
+/* Copy the body of a `stsd` box. If it describes timecode, add the reel name as QuickTime does. */
+static void put_description(struct pen *p, struct sl_view stsd, struct sl_view reel)
+{
+    struct sl_cur c = sl_cur_over(stsd);
+    const struct sl_view head = sl_cur_take(&c, 8);
+    struct mp4_box b;
+
+    if (reel.len == 0 || !mp4_next(&c, &b) || b.type != BOX('t', 'm', 'c', 'd') ||
+        b.body.len < TMCD_FIELDS) {
+        put(p, stsd);
+        return;
+    }
+    put(p, head);
+    size_t entry = begin(p, b.type);
+    put(p, (struct sl_view){ b.body.at, TMCD_FIELDS });
+    size_t name = begin(p, BOX('n', 'a', 'm', 'e'));
+    put_u32(p, (uint32_t)reel.len << 16); /* 16 bits of length, then language 0 */
+    put(p, reel);
+    end(p, name);
+    end(p, entry);
+}
+
+static void put_tables(struct pen *p, struct sl_view stbl, const struct mp4_track *t,
+                       struct sl_view reel)
 {
     size_t box = begin(p, BOX('s', 't', 'b', 'l'));
     struct sl_cur c = sl_cur_over(stbl);
@@ -110,7 +134,7 @@ static void put_tables(struct pen *p, struct sl_view stbl, const struct mp4_trac
         if (b.type != BOX('s', 't', 's', 'd'))
             continue;
         size_t kinds = begin(p, b.type);
-        put(p, b.body);
+        put_description(p, b.body, reel);
         end(p, kinds);
     }
     put_runs(p, BOX('s', 't', 't', 's'), 0, &t->durations);
@@ -202,7 +226,7 @@ static void write_boxes(struct writing *w, struct sl_view in, const struct mp4_t
         if (b.type == BOX('t', 'r', 'a', 'k'))
             t = mp4_track_of(w->mp4, mp4_track_id(b.body));
         if (b.type == BOX('s', 't', 'b', 'l') && t != NULL) {
-            put_tables(&w->pen, b.body, t);
+            put_tables(&w->pen, b.body, t, w->mp4->reel);
             continue;
         }
         size_t box = begin(&w->pen, b.type), at = w->pen.to->len;

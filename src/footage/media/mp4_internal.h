@@ -43,6 +43,7 @@ struct sl_mp4 {
     uint32_t type;
     struct sl_buf box, moov; /* the current box, if it is needed; the initial `moov` */
     uint64_t front, reach;   /* reach: offset at which the samples end */
+    struct sl_view reel;
     size_t track_count, samples;
     struct mp4_track tracks[SL_MP4_TRACKS_MAX];
 };

@@ -22,7 +22,7 @@ struct stream { /* the one whose lines are read */
     bool again; /* a transport stream tells of each in its programme, too */
     struct sl_view codec, rate, base;
     uint64_t width, height, frames, ticks;
-    uint64_t samples_a_second;
+    uint64_t samples_a_second, channels;
 };
 
 /* ---- what it wrote ---- */
@@ -39,17 +39,27 @@ static void copy_word(struct sl_view from, char ret[SL_MEDIA_WORD])
     ret[len] = '\0';
 }
 
-/* It is handed to ffmpeg again: "hh:mm:ss:ff", the last ':' may be a ';'. */
+/* It is handed to ffmpeg again: "hh:mm:ss:ff", the last ':' may be a ';'. The frame number has one
+ * digit up to 10 frames per second, and three above 100. */
 static void copy_timecode(struct sl_view from, char ret[SL_MEDIA_WORD])
 {
-    static const char form[] = "00:00:00:00";
-    bool right = from.len == sizeof form - 1;
+    static const char form[] = "00:00:00:0000";
+    bool right = from.len >= strlen("00:00:00:0") && from.len < sizeof form;
 
     for (size_t i = 0; right && i < from.len; i++)
         right = form[i] == '0' ? from.at[i] >= '0' && from.at[i] <= '9'
                                : from.at[i] == ':' || (i == 8 && from.at[i] == ';');
     if (right && ret[0] == '\0')
         copy_word(from, ret);
+}
+
+/* The first name counts: a track's comes before the file's. */
+static void copy_reel(struct sl_view from, char ret[SL_MEDIA_REEL])
+{
+    if (ret[0] != '\0' || from.len == 0 || from.len >= SL_MEDIA_REEL)
+        return;
+    memcpy(ret, from.at, from.len);
+    ret[from.len] = '\0';
 }
 
 static uint64_t number(struct sl_view in)
@@ -81,6 +91,14 @@ static bool is_one_over(struct sl_view base, struct sl_view rate)
     return number(over) > 0 && number(over) == number(rate) && number(base) == number(by);
 }
 
+/* "30000/1001" gives 30. */
+static uint32_t rounded_rate(struct sl_view rate)
+{
+    const uint64_t frames = number(sl_view_until(&rate, '/')), seconds = number(rate);
+
+    return seconds > 0 && frames <= UINT32_MAX ? (uint32_t)((frames + seconds / 2) / seconds) : 0;
+}
+
 /* A recorder counts samples since midnight. How many frames a second has it does not say there. */
 static void copy_sound_begins(uint64_t samples, uint64_t a_second, char ret[SL_MEDIA_WORD])
 {
@@ -95,6 +113,8 @@ static void end_stream(const struct stream *s, struct sl_media_look *ret)
 {
     if (s->again)
         return;
+    if (s->sound && s->codec.len > 0 && ret->sounds < SL_MEDIA_SOUNDS_MAX)
+        ret->channels[ret->sounds] = (uint8_t)(s->channels < UINT8_MAX ? s->channels : UINT8_MAX);
     if (s->sound && ret->sounds++ == 0)
         copy_word(s->codec, ret->sound_codec);
     ret->unknown_film |= s->film && !s->cover && s->codec.len == 0;
@@ -105,6 +125,7 @@ static void end_stream(const struct stream *s, struct sl_media_look *ret)
     copy_word(s->codec, ret->codec);
     ret->width = (uint32_t)s->width;
     ret->height = (uint32_t)s->height;
+    ret->rate = rounded_rate(s->rate);
     ret->frames = s->frames;
     if (ret->frames == 0 && is_one_over(s->base, s->rate))
         ret->frames = s->ticks;
@@ -136,6 +157,10 @@ static void read_line(struct sl_view name, struct sl_view value, struct stream *
         s->frames = number(value) > s->frames ? number(value) : s->frames;
     else if (sl_view_is(name, "TAG:timecode"))
         copy_timecode(value, ret->timecode);
+    else if (sl_view_is(name, "TAG:reel_name") || sl_view_is(name, "TAG:com.apple.proapps.reel"))
+        copy_reel(value, ret->reel);
+    else if (sl_view_is(name, "channels"))
+        s->channels = number(value);
     else if (sl_view_is(name, "sample_rate"))
         s->samples_a_second = number(value);
     else if (sl_view_is(name, "TAG:time_reference")) /* of the file: behind its last stream */
@@ -203,8 +228,9 @@ static sl_rc ask_what(const struct sl_os *os, const struct sl_reporter *voice, i
 {
     static const char entries[] =
         "stream=index,codec_name,codec_type,width,height,r_frame_rate,time_base,duration_ts,"
-        "nb_frames,sample_rate:stream_tags=timecode:stream_disposition=attached_pic:"
-        "format=duration:format_tags=timecode,time_reference";
+        "nb_frames,sample_rate,channels:stream_tags=timecode,reel_name:"
+        "stream_disposition=attached_pic:"
+        "format=duration:format_tags=timecode,time_reference,reel_name,com.apple.proapps.reel";
     const char *const what[] = { "-v",
                                  "quiet",
                                  "-protocol_whitelist",

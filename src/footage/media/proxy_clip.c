@@ -1,48 +1,130 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Makes a proxy clip with FFmpeg: 540 lines, at most 1 Mbit/s, with every frame and sound track of
- * the original.
+ * Makes a proxy clip with FFmpeg: 540 lines at 1 Mbit/s or less, with every frame and sound channel
+ * of the original, its timecode and its reel name.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "media/internal.h"
 
-static const char *const FILM[] = {
+#define TIMECODE_RATE_MAX 255u /* an MP4 timecode track stores its frame rate in one byte */
+#define ARGS_PER_TRACK    6u
+
+static const char *const COMMON[] = {
     "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMATS, "-i",
-    SL_CAGE_CLIP, "-map", "0:v:0", "-map", "0:a?", "-map_metadata", "-1", "-vf",
+    SL_CAGE_CLIP, "-map", "0:v:0", "-map_metadata", "-1", "-vf",
     "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p", "-fps_mode", "passthrough",
     "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-maxrate", "1M", "-bufsize", "2M",
-    "-g", "50", "-bf", "0", "-c:a", "aac", "-b:a", "64k", "-movflags",
+    "-g", "50", "-bf", "0", "-c:a", "aac", "-ar", "48000",
+    /* At these bit rates the default coder changes the level of a line-up tone by 0.7 dB. */
+    "-aac_coder", "fast",
+    /* A pair of channels is often two microphones, and joint stereo leaks one into the other. */
+    "-aac_is", "0", "-aac_ms", "0",
     /* The index waits until it can say that the sound begins with what nobody is to hear. Else
      * every picture is shown later by that much, and the frame rate is not the clip's. */
-    "+frag_keyframe+delay_moov"
+    "-movflags", "+frag_keyframe+delay_moov"
 };
+
+struct command {
+    const char
+        *args[sizeof COMMON / sizeof *COMMON + (size_t)ARGS_PER_TRACK * SL_MEDIA_SOUNDS_MAX + 3];
+    size_t count;
+    struct track_text {
+        char source[24], filter_option[24], filter[32], rate_option[24];
+    } tracks[SL_MEDIA_SOUNDS_MAX];
+    unsigned track_count;
+};
+
+static void add_option(struct command *c, const char *name, const char *value)
+{
+    c->args[c->count++] = name;
+    c->args[c->count++] = value;
+}
+
+/* Channels are picked by number, so the layout that the source declares causes no mixing. */
+static void add_track(struct command *c, unsigned source, unsigned channel, bool stereo)
+{
+    const unsigned number = c->track_count++;
+    struct track_text *t = &c->tracks[number];
+
+    (void)snprintf(t->source, sizeof t->source, "0:a:%u", source);
+    (void)snprintf(t->filter_option, sizeof t->filter_option, "-filter:a:%u", number);
+    (void)snprintf(t->filter, sizeof t->filter, "channelmap=%u:mono", channel);
+    (void)snprintf(t->rate_option, sizeof t->rate_option, "-b:a:%u", number);
+    add_option(c, "-map", t->source);
+    add_option(c, t->filter_option, stereo ? "channelmap=0|1:stereo" : t->filter);
+    add_option(c, t->rate_option, stereo ? "96k" : "48k");
+}
+
+/* AAC takes more than two channels for surround sound: it reorders them, and keeps only the bass of
+ * one. Such a track becomes one mono track for each channel. Returns false for too many. */
+static bool add_sound(struct command *c, const struct sl_media_look *look)
+{
+    if (look->sounds > SL_MEDIA_SOUNDS_MAX)
+        return false;
+    for (unsigned source = 0; source < look->sounds; source++) {
+        const bool stereo = look->channels[source] == 2;
+        const unsigned tracks = stereo ? 1 : look->channels[source];
+        if (c->track_count + tracks > SL_MEDIA_SOUNDS_MAX)
+            return false;
+        for (unsigned channel = 0; channel < tracks; channel++)
+            add_track(c, source, channel, stereo);
+    }
+    return true;
+}
+
+/* The reel name is stored in the timecode track. */
+static bool needs_timecode(const struct sl_media_look *look)
+{
+    return look->timecode[0] != '\0' || look->reel[0] != '\0';
+}
+
+static bool timecode_fits(const struct sl_media_look *look)
+{
+    const bool drop_frame = strchr(look->timecode, ';') != NULL;
+
+    return look->rate <= TIMECODE_RATE_MAX && (!drop_frame || look->rate % 30 == 0);
+}
+
+const char *sl_media_copy_omits(const struct sl_media_look *look)
+{
+    if (needs_timecode(look) && !timecode_fits(look))
+        return _("MP4 cannot store its timecode and reel name at this frame rate");
+    for (unsigned i = 0; i < look->sounds && i < SL_MEDIA_SOUNDS_MAX; i++)
+        if (look->channels[i] == 0)
+            return _("ffmpeg does not support the format of a sound track");
+    return NULL;
+}
 
 sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const struct sl_media_look *look, const struct sl_media_sink *to,
                     const struct sl_media_copying *watch, struct sl_err *err)
 {
-    /* Twice what the rates allow, and something for the shortest. */
-    uint64_t most = look->duration_ms / 1000 * (250000u + look->sounds * 16000u) + (16u << 20);
-    const char *args[sizeof FILM / sizeof *FILM + 3] = { NULL };
-    const struct media_making how = { .os = os,
-                                      .voice = voice,
-                                      .clip = clip,
-                                      .args = args,
-                                      .look = look,
-                                      .most = look->duration_ms > 0 ? most : UINT32_MAX,
-                                      .to = to,
-                                      .watch = watch };
-    size_t count = sizeof FILM / sizeof *FILM;
+    struct command c = { .count = sizeof COMMON / sizeof *COMMON };
 
     if (!look->film)
         return sl_fail(err, SL_E_BROKEN,
                        _("ffmpeg finds no video in this file that it can decode"));
-    memcpy(args, FILM, sizeof FILM);
-    if (look->timecode[0] != '\0') {
-        args[count++] = "-timecode";
-        args[count++] = look->timecode;
-    }
+    memcpy(c.args, COMMON, sizeof COMMON);
+    if (!add_sound(&c, look))
+        return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
+                       SL_MEDIA_SOUNDS_MAX);
+    if (needs_timecode(look) && timecode_fits(look))
+        add_option(&c, "-timecode", look->timecode[0] != '\0' ? look->timecode : "00:00:00:00");
+
+    /* Twice what the rates allow, and something for the shortest. */
+    uint64_t most = look->duration_ms / 1000 * (250000u + c.track_count * 24000u) + (16u << 20);
+    const struct media_making how = { .os = os,
+                                      .voice = voice,
+                                      .clip = clip,
+                                      .args = c.args,
+                                      .look = look,
+                                      .may_be_trimmed = true,
+                                      .reel = sl_view_of(look->reel),
+                                      .most = look->duration_ms > 0 ? most : UINT32_MAX,
+                                      .to = to,
+                                      .watch = watch };
     return media_make(&how, err);
 }

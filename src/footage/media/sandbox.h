@@ -32,7 +32,7 @@ const char *sl_cage_words(enum sl_cage_trouble trouble);
 /* sl_cage_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
  * (NULL-terminated, at most SL_CAGE_ARGS). Its output is read from ret->is.out. `clip` is the
  * file's descriptor; O_PATH is enough. The process dies with the thread that started it. */
-#define SL_CAGE_ARGS 96u
+#define SL_CAGE_ARGS 448u
 sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
                     struct sl_child *ret, struct sl_err *err);
 

@@ -12,9 +12,8 @@
 #include "media/internal.h"
 #include "media/scrub_internal.h"
 
-#define HEAD_BYTES 1024u        /* in which a PDF says what it is */
-#define FLAGS_MAX  (256u << 20) /* a few bytes for each picture */
-#define DELAY_MS   500u /* an edit list may skip this much only because a codec starts late */
+#define HEAD_BYTES 1024u /* in which a PDF says what it is */
+#define DELAY_MS   500u  /* an edit list may skip this much only because a codec starts late */
 
 void scrub_note(struct sl_media_scrub *plan, const char *format, ...)
 {
@@ -200,56 +199,6 @@ static sl_rc plan_transparency(const struct scrub_stream *s, struct sl_media_scr
     return SL_OK;
 }
 
-struct packets {
-    uint64_t all, hidden;
-};
-
-static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                           const char *stream, bool ignore_edits, struct packets *ret,
-                           struct sl_err *err)
-{
-    const char *const args[] = { "-v",
-                                 "quiet",
-                                 "-protocol_whitelist",
-                                 "file",
-                                 SL_MEDIA_FORMATS,
-                                 "-ignore_editlist",
-                                 ignore_edits ? "1" : "0",
-                                 "-select_streams",
-                                 stream,
-                                 "-show_entries",
-                                 "packet=flags",
-                                 "-of",
-                                 "default=nw=1:nk=1",
-                                 SL_CAGE_CLIP,
-                                 NULL };
-    SL_AUTO_CLEAR(buf) flags = sl_buf_upto(FLAGS_MAX);
-
-    SL_TRY(media_ask(os, voice, "ffprobe", file, args, &flags, err));
-    *ret = (struct packets){ 0 };
-    for (size_t i = 0; i < flags.len; i++) {
-        ret->all += flags.at[i] == '\n';
-        ret->hidden += flags.at[i] == 'D';
-    }
-    return SL_OK;
-}
-
-/* A phone shortens a film by an edit list, and the frames that it cuts stay in the file. They are
- * not in the copy, and do not count as missing. Frames that a truncated file lacks do. */
-static sl_rc count_shown_frames(const struct sl_os *os, const struct sl_reporter *voice, int file,
-                                const char *stream, struct sl_media_look *look, struct sl_err *err)
-{
-    struct packets edited, stored;
-
-    SL_TRY(count_packets(os, voice, file, stream, false, &edited, err));
-    stored = edited;
-    if (edited.all != look->frames)
-        SL_TRY(count_packets(os, voice, file, stream, true, &stored, err));
-    if (stored.all >= look->frames)
-        look->frames = edited.all - edited.hidden;
-    return SL_OK;
-}
-
 static sl_rc plan_film(const struct sl_os *os, const struct sl_reporter *voice, int file,
                        const struct scrub_streams *all, const struct scrub_stream *s,
                        struct sl_media_scrub *plan, struct sl_err *err)
@@ -265,7 +214,7 @@ static sl_rc plan_film(const struct sl_os *os, const struct sl_reporter *voice, 
     plan->picture_stream = s->index;
     SL_TRY(plan_crop(s, &plan->crop, err));
     SL_TRY(plan_transparency(s, plan, err));
-    return all->mp4 ? count_shown_frames(os, voice, file, stream, &plan->look, err) : SL_OK;
+    return all->mp4 ? media_count_shown_frames(os, voice, file, stream, &plan->look, err) : SL_OK;
 }
 
 static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice, int file,

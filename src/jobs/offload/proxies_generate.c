@@ -85,6 +85,18 @@ static void name_failed(struct making *m, const struct sl_clip *c, const char *w
     say(m, SL_SAY_WARNING, text);
 }
 
+static void warn_if_incomplete(const struct making *m, const struct sl_media_look *look)
+{
+    const char *why = sl_media_copy_omits(look);
+    char shown[300], text[700];
+
+    if (why == NULL)
+        return;
+    (void)snprintf(text, sizeof text, _("the proxy clip for '%s' is incomplete: %s"),
+                   sl_plain(sl_view_of(m->at->path), shown, sizeof shown), why);
+    say(m, SL_SAY_WARNING, text);
+}
+
 /* ---- into the vault ---- */
 
 static int read_text(const void *who, uint64_t at, void *to, size_t count)
@@ -168,6 +180,7 @@ static sl_rc copy_clip(struct making *m, size_t which, struct sl_err *err)
     const struct sl_media_sink sink = { text, put, patch };
     const struct sl_media_copying watch = { m, frame };
     SL_TRY(sl_media_copy(os, s->voice, clip.fd, &look, &sink, &watch, err));
+    warn_if_incomplete(m, &look);
     if (m->ready_count == 0)
         m->since_ns = os->monotonic_ns(os->self);
     m->ready_bytes += sl_scratch_bytes(text);
