@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses XML with libxml2's SAX2 in one pass, without building a tree. Nothing is fetched or
- * expanded: a DOCTYPE stops parsing before any declaration takes effect. Encodings other than UTF-8
+ * expanded: parsing stops before any declaration in a DOCTYPE is read. Encodings other than UTF-8
  * are used only if the caller asks, and the cost of hostile input is bounded before libxml2 sees
  * it.
  */
@@ -25,15 +25,17 @@ struct sl_xml_reader {
     xmlParserCtxtPtr parser;
     struct sl_xml_ears ears;
     bool decodes;
+    bool project;    /* see sl_xml_reader_accept_project() */
+    uint8_t closing; /* in a project's tag: '>', or the quotation mark that ends the value */
     struct sl_xml_decoder *decoder; /* once the first bytes are there, where it decodes */
     struct sl_err *err;             /* of the call at hand */
     uint64_t bytes, bytes_max;      /* come so far, and as many as may */
     size_t since_tag, equals;       /* bytes, and '=' among them, since the last '<' */
     sl_rc rc;                       /* the first failure; nothing is told after it */
     unsigned depth;
-    unsigned spaces;                      /* namespaces declared by the elements that are open */
-    unsigned spaces_of[SL_XML_DEPTH_MAX]; /* ... by each */
-    size_t text_at[SL_XML_DEPTH_MAX];     /* where each one's text begins in `text` */
+    unsigned spaces; /* namespaces declared by the elements that are open */
+    unsigned spaces_of[SL_XML_PROJECT_DEPTH_MAX]; /* ... by each */
+    size_t text_at[SL_XML_PROJECT_DEPTH_MAX];     /* where each one's text begins in `text` */
     struct sl_buf text; /* of all open elements; an inner one's goes before the outer's goes on */
     char why[PLAIN_ROOM];
 };
@@ -70,12 +72,20 @@ static void stop(struct sl_xml_reader *r, sl_rc rc)
     xmlStopParser(r->parser);
 }
 
+/* libxml2 reports a DOCTYPE when it has reached the '[' or '>' after the name and identifiers. */
+static bool declares_nothing(const struct sl_xml_reader *r)
+{
+    const char *next = (const char *)r->parser->input->cur;
+
+    return next[0] == '>' || (next[0] == '[' && next[1 + strspn(next + 1, " \t\r\n")] == ']');
+}
+
 static void doctype(void *who, const xmlChar *name, const xmlChar *public_id, const xmlChar *system)
 {
     struct sl_xml_reader *r = who;
 
     (void)name, (void)public_id, (void)system;
-    if (r->rc == SL_OK)
+    if (r->rc == SL_OK && !(r->project && declares_nothing(r)))
         stop(r, sl_fail(r->err, SL_E_BROKEN,
                         _("an XML file with a DOCTYPE declaration is not accepted, for security")));
 }
@@ -128,9 +138,10 @@ static void element_begins(void *who, const xmlChar *name, const xmlChar *prefix
     (void)prefix, (void)spaces, (void)defaulted;
     if (r->rc != SL_OK)
         return;
-    if (r->depth >= SL_XML_DEPTH_MAX) {
+    const unsigned depth_max = r->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX;
+    if (r->depth >= depth_max) {
         stop(r, sl_fail(r->err, SL_E_BROKEN, _("the XML is nested more than %u levels deep"),
-                        SL_XML_DEPTH_MAX));
+                        depth_max));
         return;
     }
     r->spaces += (unsigned)space_count;
@@ -179,6 +190,8 @@ static void text_comes(void *who, const xmlChar *text, int len)
     if (r->rc != SL_OK || r->depth == 0)
         return;
     size_t have = r->text.len - r->text_at[r->depth - 1];
+    if (r->project && (size_t)len > SL_XML_TEXT_MAX - have)
+        len = (int)(SL_XML_TEXT_MAX - have);
     if ((size_t)len > SL_XML_TEXT_MAX - have) {
         stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML has over %u bytes of text in one element"),
                         SL_XML_TEXT_MAX));
@@ -202,6 +215,25 @@ static void complaint(void *who, error_ptr e)
                    e->line);
 }
 
+/* Counts only the equals signs of attributes, because keyframes in text have any number of them. */
+static bool project_within_limits(struct sl_xml_reader *r, struct sl_view in)
+{
+    for (size_t i = 0; i < in.len; i++) {
+        const uint8_t c = in.at[i];
+        if (c == '<') {
+            r->closing = '>';
+            r->equals = 0;
+        } else if (c == r->closing) {
+            r->closing = c == '>' ? 0 : '>';
+        } else if (r->closing == '>' && (c == '"' || c == '\'')) {
+            r->closing = c;
+        } else if (r->closing == '>' && c == '=' && ++r->equals > SL_XML_TEXT_MAX) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* libxml2 compares each attribute of an element with all the others. No '<' may stand within a tag,
  * so that the equals signs between two of them bound how many there can be; text with more of
  * them is over SL_XML_TEXT_MAX all the same. NUL stands in no XML, but in every UTF-16 of it. */
@@ -210,6 +242,8 @@ static bool within_limits(struct sl_xml_reader *r, struct sl_view in)
     r->bytes += in.len;
     if (r->bytes > r->bytes_max || memchr(in.at, '\0', in.len) != NULL)
         return false;
+    if (r->project)
+        return project_within_limits(r, in);
     for (size_t i = 0; i < in.len; i++) {
         r->since_tag++;
         if (in.at[i] == '<')
@@ -294,6 +328,9 @@ static sl_rc put_text(struct sl_xml_reader *r, struct sl_view in, struct sl_err 
                                (unsigned long long)r->bytes_max);
     while (in.len > 0) {
         size_t step = in.len < SL_XML_TAG_MAX ? in.len : SL_XML_TAG_MAX;
+        /* libxml2 would search an unfinished tag again with every piece. */
+        while (r->project && step < in.len && step < INT32_MAX && in.at[step] != '<')
+            step++;
         SL_TRY(parse(r, (const char *)in.at, step, false, err));
         in.at += step;
         in.len -= step;
@@ -317,6 +354,14 @@ static sl_rc put_encoded(struct sl_xml_reader *r, struct sl_view in, struct sl_e
         in.len -= step;
     }
     return SL_OK;
+}
+
+void sl_xml_reader_accept_project(struct sl_xml_reader *r)
+{
+    assert(r->bytes == 0);
+    r->project = true;
+    r->text = sl_buf_upto((size_t)SL_XML_PROJECT_DEPTH_MAX * SL_XML_TEXT_MAX);
+    (void)xmlCtxtUseOptions(r->parser, XML_PARSE_NONET | XML_PARSE_IGNORE_ENC | XML_PARSE_HUGE);
 }
 
 void sl_xml_reader_decode(struct sl_xml_reader *r)

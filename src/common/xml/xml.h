@@ -60,6 +60,11 @@ SL_OWNED(xml_reader)
 /* Call this before the first bytes of a document that is not UTF-8, to decode it from its detected
  * (UTF-16) or declared encoding. The first piece must contain the entire XML declaration. */
 void sl_xml_reader_decode(struct sl_xml_reader *r);
+/* Call this before the first bytes of an editing program's project. It allows a DOCTYPE that
+ * declares nothing, deeper nesting, and tags and text of any length. An element's text is truncated
+ * to SL_XML_TEXT_MAX bytes. */
+#define SL_XML_PROJECT_DEPTH_MAX 256u
+void sl_xml_reader_accept_project(struct sl_xml_reader *r);
 /* Returns whether a document that begins with `head` has a detected or declared encoding other than
  * UTF-8. It may still be UTF-8, because some tools declare one encoding and write another. */
 bool sl_xml_is_encoded(struct sl_view head);

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Converts a cut to UTF-8, refuses what is not text, and chooses the parser by the content.
+ */
+#include <string.h>
+
+#include "base/message.h"
+#include "base/utf8.h"
+#include "cut/internal.h"
+#include "text/text.h"
+#include "xml/xml.h"
+
+#define SAMPLE_BYTES 4096u /* enough to recognise a binary file */
+
+static sl_rc advise_export(sl_rc rc, struct sl_err *err)
+{
+    return sl_note(err, rc,
+                   _("in the editing program, export the timeline as XML, EDL or "
+                     "OpenTimelineIO (.otio), and use that file"));
+}
+
+sl_rc cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
+{
+    return advise_export(SL_FAIL_AS("cut-truncated", err, SL_E_USAGE,
+                                    _("the cut '%s' is incomplete: the file ends too early"),
+                                    p->shown),
+                         err);
+}
+
+sl_rc cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err)
+{
+    return advise_export(SL_FAIL_AS("cut-too-deep", err, SL_E_USAGE,
+                                    _("the cut '%s' is nested more than %u levels deep"), p->shown,
+                                    SL_XML_PROJECT_DEPTH_MAX),
+                         err);
+}
+
+static size_t count_controls(struct sl_view text)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        uint8_t c = text.at[i];
+        /* A single NUL separates the names in a list. */
+        if (c == 0 ? i > 0 && text.at[i - 1] == 0 : c < ' ' && c != '\t' && c != '\n' && c != '\r')
+            count++;
+    }
+    return count;
+}
+
+static bool is_binary(struct sl_view text)
+{
+    static const char *const SIGNATURES[] = {
+        "\x1f\x8b",         /* gzip: .prproj */
+        "PK\x03\x04",       /* zip: .drp, .drt, .otioz */
+        "\xd0\xcf\x11\xe0", /* compound file: .aaf */
+        "SQLite format 3",  /* Final Cut Pro and Resolve libraries */
+        "bplist0",          "%PDF-",
+    };
+    const struct sl_view sample = { text.at, text.len < SAMPLE_BYTES ? text.len : SAMPLE_BYTES };
+
+    for (size_t i = 0; i < sizeof SIGNATURES / sizeof *SIGNATURES; i++) {
+        if (cut_starts_with(text, SIGNATURES[i]))
+            return true;
+    }
+    return count_controls(sample) > 1 + sample.len / 50;
+}
+
+static bool has_utf16_mark(struct sl_view text)
+{
+    return cut_starts_with(text, "\xff\xfe") || cut_starts_with(text, "\xfe\xff");
+}
+
+/* Removes a byte order mark, white space, and the end-of-file character of DOS. */
+static struct sl_view without_padding(struct sl_view text)
+{
+    text = sl_xml_trimmed(cut_after(text, cut_starts_with(text, "\xef\xbb\xbf") ? 3 : 0));
+    while (text.len > 0 && text.at[text.len - 1] == 0x1a)
+        text.len--;
+    return sl_xml_trimmed(text);
+}
+
+static sl_rc parse_text(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) repaired = sl_buf_upto(3 * text.len);
+    const bool utf8 = sl_utf8_valid(text);
+
+    if (!utf8 && sl_xml_is_encoded(text))
+        return cut_parse_xml(p, text, true, err);
+    if (!utf8 || count_controls(text) > 0 || text.at[text.len - 1] == 0) {
+        SL_TRY(cut_put_utf8(&repaired, text, err));
+        text = sl_xml_trimmed(sl_buf_view(&repaired));
+    }
+    if (cut_starts_with(text, "<"))
+        return cut_parse_xml(p, text, false, err);
+    if (cut_starts_with(text, "{") || cut_starts_with(text, "["))
+        return cut_parse_otio(p, text, err);
+    return cut_parse_edl(p, text, err);
+}
+
+sl_rc sl_cut_parse(struct sl_view file, const char *shown, sl_cut_each *each, void *who,
+                   const char **format, struct sl_err *err)
+{
+    struct cut_parser p = { .shown = shown, .each = each, .who = who };
+    SL_AUTO_CLEAR(buf) converted = sl_buf_upto(SL_TEXT_ROOM(file.len));
+
+    if (has_utf16_mark(file) && file.len % 2 != 0)
+        return cut_fail_truncated(&p, err);
+    if (has_utf16_mark(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
+        SL_TRY(sl_text_utf8(file, &converted, err));
+        file = sl_buf_view(&converted);
+    }
+    file = without_padding(file);
+    if (file.len == 0)
+        return advise_export(
+            SL_FAIL_AS("cut-empty", err, SL_E_USAGE, _("the cut '%s' is empty"), shown), err);
+    if (is_binary(file))
+        return advise_export(
+            SL_FAIL_AS("cut-binary", err, SL_E_USAGE,
+                       _("cannot read the cut '%s': it is a binary or compressed file"), shown),
+            err);
+    SL_TRY(parse_text(&p, file, err));
+    *format = p.format;
+    return SL_OK;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lists the media that a cut uses. Parses the files that editing programs export, and knows nothing
+ * of rolls. Generators, titles and black are left out, and so is media that is only in a bin,
+ * unless the file has no timeline.
+ */
+#pragma once
+
+#include "base/bytes.h"
+
+enum sl_cut_kind { SL_CUT_VIDEO, SL_CUT_SOUND, SL_CUT_STILL };
+
+/* The strings are UTF-8, never NULL, and "" if the cut does not say. They are valid during the
+ * call. The same media may be reported more than once. */
+struct sl_cut_media {
+    enum sl_cut_kind kind;
+    /* Decoded from a URL, with '/' between folders. A sequence keeps its pattern or range. */
+    const char *path;
+    const char *name; /* the clip's name in the editing program */
+    const char *reel; /* never a placeholder such as AX */
+};
+typedef sl_rc sl_cut_each(void *who, const struct sl_cut_media *media, struct sl_err *err);
+
+/* Sets *format to "edl", "fcp7", "fcpxml", "otio" or "mlt". For other text, including a complete
+ * file with a syntax error, it sets NULL and never calls `each`: such text can only be scanned.
+ * Returns SL_E_USAGE with the reason code "cut-empty", "cut-truncated", "cut-too-deep" or
+ * "cut-binary", or the failure of `each`. `shown` names the file in messages. */
+sl_rc sl_cut_parse(struct sl_view file, const char *shown, sl_cut_each *each, void *who,
+                   const char **format, struct sl_err *err);

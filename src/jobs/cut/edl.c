@@ -1,0 +1,249 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Parses a CMX 3600 edit decision list. An event has one line, or two for a transition, and the
+ * comments after it name its clips:
+ *
+ *     002  A001C003 V  C      01:00:04:00 01:00:04:00 00:00:04:00 00:00:04:00
+ *     002  AX       V  D 025  02:00:00:00 02:00:04:00 00:00:04:00 00:00:08:00
+ *     * FROM CLIP NAME: A001C003_230101_R1AB.MOV
+ *     * TO CLIP NAME: C0002.MP4
+ */
+#include <string.h>
+
+#include "cut/internal.h"
+#include "xml/xml.h"
+
+#define FIELDS_MAX 64u
+
+struct event_line {
+    uint64_t number; /* UINT64_MAX if the line does not start with one */
+    struct sl_view reel;
+    size_t timecodes;
+    bool valid, complete, sound, transition;
+};
+
+enum side { FROM, TO };
+
+struct event {
+    uint64_t number;
+    size_t lines;
+    struct cut_reference sides[2];
+    enum side named_last;
+    struct sl_view files[2]; /* "SOURCE FILE" does not say which side it means */
+    size_t file_count;
+};
+
+static struct sl_view next_part(struct sl_view *rest, uint8_t stop, uint8_t other_stop)
+{
+    struct sl_view part = { rest->at, 0 };
+
+    while (part.len < rest->len && part.at[part.len] != stop && part.at[part.len] != other_stop)
+        part.len++;
+    *rest = sl_xml_trimmed(cut_after(*rest, part.len));
+    return sl_xml_trimmed(part);
+}
+
+static bool is_timecode(struct sl_view field)
+{
+    size_t groups = 0;
+
+    for (size_t digits = cut_leading_digits(field); digits > 0;
+         digits = cut_leading_digits(field)) {
+        if (++groups == 4)
+            return digits >= 2;
+        field = cut_after(field, digits + 1);
+    }
+    return false;
+}
+
+static bool is_edit_type(struct sl_view field)
+{
+    return cut_is_one_of(field, "c|d|k|kb|ko|w|fi|fo") ||
+           ((cut_starts_with(field, "w") || cut_starts_with(field, "d")) &&
+            cut_leading_digits(cut_after(field, 1)) == field.len - 1);
+}
+
+/* Reads from the right, because a long reel name may contain spaces. */
+static struct event_line read_event_line(struct sl_view text)
+{
+    struct sl_view fields[FIELDS_MAX] = { next_part(&text, ' ', '\t') };
+    struct event_line line = { .number = sl_view_number(fields[0]) };
+    size_t count = 1, type = 0;
+
+    for (; line.number != UINT64_MAX && text.len > 0 && count < FIELDS_MAX && line.timecodes < 4;
+         count++) {
+        fields[count] = next_part(&text, ' ', '\t');
+        line.timecodes = is_timecode(fields[count]) ? line.timecodes + 1 : 0;
+        if (is_edit_type(fields[count]))
+            type = count;
+    }
+    if (type < 2)
+        return line;
+    const struct sl_view track = fields[type - 1];
+    const bool video = cut_is_one_of(track, "v|b") || cut_contains(track, "V");
+    line.sound = !video && (cut_starts_with(track, "a") || cut_is_one_of(track, "none"));
+    line.transition = !cut_is_one_of(fields[type], "c");
+    /* Some lists count frames instead of timecodes. */
+    line.complete = line.timecodes == 4 ||
+                    (count - type > 4 && sl_view_number(fields[count - 2]) != UINT64_MAX);
+    line.reel = sl_xml_trimmed((struct sl_view){ fields[1].at, (size_t)(track.at - fields[1].at) });
+    line.valid = (line.complete || video || line.sound) && (type > 2 || track.len <= 4);
+    return line;
+}
+
+static bool is_same(struct sl_view a, struct sl_view b)
+{
+    return a.len == b.len && (a.len == 0 || memcmp(a.at, b.at, a.len) == 0);
+}
+
+static bool file_mentions(struct sl_view file, struct sl_view name)
+{
+    const struct sl_view stem = name.len > 0 ? sl_view_until(&name, '.') : name;
+
+    return stem.len > 2 && memmem(file.at, file.len, stem.at, stem.len) != NULL;
+}
+
+static enum side side_of_only_file(const struct event *e)
+{
+    const struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
+
+    if (cut_is_generator_reel(from->reel) || file_mentions(e->files[0], to->name))
+        return e->lines == 2 || to->name.len > 0 ? TO : FROM;
+    if (cut_is_generator_reel(to->reel) || file_mentions(e->files[0], from->name))
+        return FROM;
+    if (file_mentions(e->files[0], to->reel))
+        return TO;
+    return file_mentions(e->files[0], from->reel) ? FROM : e->named_last;
+}
+
+static sl_rc finish_event(const struct cut_parser *p, struct event *e, struct sl_err *err)
+{
+    struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
+
+    /* In a fade from black, some programs give the only clip as FROM. */
+    if (e->lines == 2 && cut_is_generator_reel(from->reel) && to->name.len == 0) {
+        to->name = from->name;
+        to->path = cut_first_of(to->path, from->path);
+        from->name.len = from->path.len = 0;
+    }
+    /* A transition on one line has the reel of the incoming clip. */
+    if (e->lines == 1 && to->name.len > 0) {
+        to->reel = from->reel;
+        from->reel.len = 0;
+    }
+    for (size_t i = 0; i < e->file_count; i++) {
+        struct cut_reference *side = &e->sides[e->file_count == 1 ? side_of_only_file(e) : i];
+        side->path = cut_first_of(side->path, e->files[i]);
+    }
+    for (const struct cut_reference *side = from; side <= to; side++) {
+        if (!cut_is_generator_reel(side->reel) ||
+            cut_has_media_extension(cut_first_of(side->path, side->name)))
+            SL_TRY(cut_report(p, *side, err));
+    }
+    *e = (struct event){ .sides = { { .sound = to->sound }, { .sound = to->sound } } };
+    return SL_OK;
+}
+
+static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
+                            const struct event_line *line, struct sl_err *err)
+{
+    struct cut_reference *from = &e->sides[FROM];
+    const bool continues = e->lines == 1 && e->number == line->number && from->name.len == 0 &&
+                           from->path.len == 0 && e->file_count == 0;
+
+    if (continues && !line->transition && is_same(from->reel, line->reel)) {
+        from->sound &= line->sound; /* another track of the same clip */
+        return SL_OK;
+    }
+    if (!continues)
+        SL_TRY(finish_event(p, e, err));
+    struct cut_reference *side = &e->sides[continues ? TO : FROM];
+    e->number = line->number;
+    e->lines++;
+    side->reel = line->reel;
+    side->sound = e->sides[TO].sound = line->sound;
+    return SL_OK;
+}
+
+/* "FINAL CUT PRO REEL: A001_LONG_NAME REPLACED BY: A001LONG" */
+static void restore_long_reel(struct event *e, struct sl_view value)
+{
+    static const char BETWEEN[] = " REPLACED BY:";
+    const uint8_t *at = memmem(value.at, value.len, BETWEEN, strlen(BETWEEN));
+
+    for (size_t i = 0; i < e->lines && at != NULL; i++) {
+        const size_t len = (size_t)(at - value.at);
+        if (is_same(e->sides[i].reel, sl_xml_trimmed(cut_after(value, len + strlen(BETWEEN)))))
+            e->sides[i].reel = (struct sl_view){ value.at, len };
+    }
+}
+
+static sl_rc add_comment(const struct cut_parser *p, struct event *e, struct sl_view text,
+                         struct sl_err *err)
+{
+    text = cut_after(text, cut_starts_with(text, "*") ? 1 : 0);
+    const struct sl_view label = sl_xml_trimmed(sl_view_until(&text, ':')),
+                         value = sl_xml_trimmed(text);
+    const bool name = cut_is_one_of(label, "from clip name|clip name|to clip name|key clip name");
+
+    if (value.len == 0 || cut_is_one_of(value, "(null)"))
+        return SL_OK;
+    if (cut_is_one_of(label, "final cut pro reel")) {
+        restore_long_reel(e, value);
+    } else if (cut_is_one_of(label, "source file|source file name|source path|file")) {
+        if (e->file_count == 2)
+            SL_TRY(finish_event(p, e, err));
+        e->files[e->file_count++] = value;
+    } else if (name ||
+               cut_is_one_of(
+                   label,
+                   "from clip|from file|otio reference from|to clip|to file|otio reference to")) {
+        struct sl_view *from = name ? &e->sides[FROM].name : &e->sides[FROM].path;
+        struct sl_view *to = name ? &e->sides[TO].name : &e->sides[TO].path;
+        const bool second = cut_starts_with(label, "to ") || (e->lines == 2 && from->len > 0) ||
+                            cut_is_one_of(label, "key clip name|otio reference to");
+        struct sl_view *slot = second ? to : from;
+        if (slot->len > 0) /* more clips than lines: lose none */
+            SL_TRY(finish_event(p, e, err));
+        *slot = value;
+        if (e->file_count == 0)
+            e->named_last = second ? TO : FROM;
+    }
+    return SL_OK;
+}
+
+/* Sets p->format if the text has events, and every one of them can be read. */
+static sl_rc recognise(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+{
+    const bool header = cut_starts_with(text, "title:") || cut_starts_with(text, "fcm:");
+    bool complete = false, unreadable = false;
+    struct event_line line = { .number = UINT64_MAX };
+
+    while (text.len > 0) {
+        line = read_event_line(next_part(&text, '\n', '\r'));
+        complete |= line.valid && line.complete;
+        unreadable |= !line.valid && line.timecodes == 4;
+    }
+    if (line.number != UINT64_MAX && !line.complete && line.timecodes < 4 &&
+        (complete || (header && line.valid)))
+        return cut_fail_truncated(p, err);
+    if (complete && !unreadable)
+        p->format = "edl";
+    return SL_OK;
+}
+
+sl_rc cut_parse_edl(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+{
+    struct event event = { 0 };
+
+    SL_TRY(recognise(p, text, err));
+    if (p->format == NULL)
+        return SL_OK;
+    while (text.len > 0) {
+        const struct sl_view raw = next_part(&text, '\n', '\r');
+        const struct event_line line = read_event_line(raw);
+        SL_TRY(line.valid ? add_event_line(p, &event, &line, err)
+                          : add_comment(p, &event, raw, err));
+    }
+    return finish_event(p, &event, err);
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * MLT XML, the project format of Kdenlive and Shotcut. A <producer> or <chain> is a source, and the
+ * entries of playlists refer to it. One playlist is the bin; the others are tracks.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "cut/xml_tree.h"
+
+static struct sl_view property(const struct cut_tree *t, uint32_t e, const char *name)
+{
+    return cut_first_of(cut_text(t, cut_child_with(t, e, "name", name)), cut_attribute(t, e, name));
+}
+
+static bool is_generator(struct sl_view service)
+{
+    return cut_starts_with(service, "frei0r.") ||
+           cut_is_one_of(service,
+                         "color|colour|kdenlivetitle|qtext|pango|noise|tone|count|blipflash|"
+                         "blank|glaxnimate|qml|webvfx|tractor");
+}
+
+/* The file that the producer plays, without a speed ("2.0:a.mov") or options ("a.png?begin=1"). */
+static struct sl_view plain_resource(struct sl_view resource, struct sl_view service)
+{
+    struct sl_view rest = resource;
+    const struct sl_view prefix = sl_view_until(&rest, ':');
+    const bool speed = cut_leading_digits(prefix) > 0 || cut_starts_with(prefix, "-");
+
+    if (rest.len > 0 && is_generator(prefix))
+        return sl_view_of("");
+    if (rest.len > 0 &&
+        ((speed && cut_is_one_of(service, "timewarp")) || cut_is_one_of(prefix, "avformat|plain")))
+        resource = rest;
+    rest = resource;
+    const struct sl_view file = sl_view_until(&rest, '?');
+    return cut_has_media_extension(file) ? file : resource;
+}
+
+static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *t, uint32_t e,
+                             struct sl_err *err)
+{
+    const struct sl_view service = property(t, e, "mlt_service"),
+                         root = cut_attribute(t, CUT_ROOT, "root");
+    struct sl_view path = property(t, e, "shotcut:resource"); /* the original of a proxy clip */
+    char joined[2 * CUT_VALUE_MAX + 2];
+
+    if (!sl_view_is(property(t, e, "kdenlive:proxy"), "-"))
+        path = cut_first_of(path, property(t, e, "kdenlive:originalurl"));
+    path = cut_first_of(path, property(t, e, "warp_resource"));
+    path = plain_resource(cut_first_of(path, property(t, e, "resource")), service);
+    /* A generator with a media file is the placeholder for a clip that was offline. */
+    if (path.len == 0 ||
+        (!cut_has_media_extension(path) &&
+         (is_generator(service) || strchr("<#", path.at[0]) != NULL || sl_view_is(path, "black"))))
+        return SL_OK;
+    if (root.len > 0 && strchr("/\\", path.at[0]) == NULL && !cut_contains(path, ":/") &&
+        !cut_contains(path, ":\\")) {
+        (void)snprintf(joined, sizeof joined, "%.*s%s%.*s", (int)root.len, (const char *)root.at,
+                       root.at[root.len - 1] == '/' ? "" : "/", (int)path.len,
+                       (const char *)path.at);
+        path = sl_view_of(joined);
+    }
+    const struct cut_reference ref = {
+        .path = path,
+        .name =
+            cut_first_of(property(t, e, "kdenlive:clipname"), property(t, e, "shotcut:caption")),
+        .sound = sl_view_is(property(t, e, "video_index"), "-1"),
+    };
+    return cut_report(p, ref, err);
+}
+
+static bool is_bin(const struct cut_tree *t, uint32_t e)
+{
+    return cut_is_one_of(cut_attribute(t, e, "id"), "main_bin|main bin");
+}
+
+/* An id may be defined more than once. All its definitions share the mark of this element. */
+static uint32_t find_producer(const struct cut_tree *t, struct sl_view id)
+{
+    const uint32_t chain = cut_find_id(t, "chain", id);
+
+    return chain != 0 ? chain : cut_find_id(t, "producer", id);
+}
+
+static sl_rc report_mlt(const struct cut_parser *p, struct cut_tree *t, struct sl_err *err)
+{
+    bool timeline = false;
+
+    for (uint32_t e = CUT_ROOT; e < t->count; e++) {
+        if (!cut_element_is(t, e, "entry|track") || is_bin(t, t->elements[e].parent))
+            continue;
+        timeline = true;
+        (void)cut_visit(t, find_producer(t, cut_attribute(t, e, "producer")));
+    }
+    for (uint32_t e = CUT_ROOT; e < t->count; e++) {
+        if (!cut_element_is(t, e, "producer|chain"))
+            continue;
+        const uint32_t parent = t->elements[e].parent,
+                       marked = find_producer(t, cut_attribute(t, e, "id"));
+        const bool in_track = parent != CUT_ROOT && !is_bin(t, parent);
+        if (!timeline || in_track || (marked != 0 && t->elements[marked].visited))
+            SL_TRY(report_producer(p, t, e, err));
+    }
+    return SL_OK;
+}
+
+static const char *const ATTRIBUTES[] = { "id",       "name",        "producer", "root",
+                                          "resource", "mlt_service", NULL };
+
+const struct cut_xml_format cut_mlt = {
+    .name = "mlt",
+    .root = "mlt",
+    .ignored = "filter|transition|link|blank|kdenlivedoc",
+    .attributes = ATTRIBUTES,
+    .report = report_mlt,
+};

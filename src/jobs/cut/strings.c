@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Compares and converts the strings of a cut.
+ */
+#include <string.h>
+
+#include "base/message.h"
+#include "cut/internal.h"
+
+struct sl_view cut_after(struct sl_view text, size_t count)
+{
+    return count < text.len ? (struct sl_view){ text.at + count, text.len - count }
+                            : sl_view_of("");
+}
+
+bool cut_starts_with(struct sl_view text, const char *prefix)
+{
+    size_t len = strlen(prefix);
+
+    return text.len >= len && strncasecmp((const char *)text.at, prefix, len) == 0;
+}
+
+bool cut_is_one_of(struct sl_view text, const char *list)
+{
+    for (struct sl_view rest = sl_view_of(list); rest.len > 0 && text.len > 0;) {
+        struct sl_view item = sl_view_until(&rest, '|');
+        if (item.len == text.len &&
+            strncasecmp((const char *)item.at, (const char *)text.at, text.len) == 0)
+            return true;
+    }
+    return false;
+}
+
+bool cut_contains(struct sl_view text, const char *part)
+{
+    return text.len > 0 && memmem(text.at, text.len, part, strlen(part)) != NULL;
+}
+
+size_t cut_leading_digits(struct sl_view text)
+{
+    size_t count = 0;
+
+    while (count < text.len && text.at[count] >= '0' && text.at[count] <= '9')
+        count++;
+    return count;
+}
+
+struct sl_view cut_first_of(struct sl_view preferred, struct sl_view other)
+{
+    return preferred.len > 0 ? preferred : other;
+}
+
+static sl_rc put_windows_1252(struct sl_buf *out, uint8_t byte, struct sl_err *err)
+{
+    /* From 0xa0 on, a byte is its own code point. */
+    static const char *const FROM_0X80[32] = { "€", "?", "‚", "ƒ", "„", "…", "†", "‡",
+                                               "ˆ", "‰", "Š", "‹", "Œ", "?", "Ž", "?",
+                                               "?", "‘", "’", "“", "”", "•", "–", "—",
+                                               "˜", "™", "š", "›", "œ", "?", "ž", "Ÿ" };
+    const uint8_t pair[] = { (uint8_t)(0xc0 | byte >> 6), (uint8_t)(byte & 0xbf) };
+
+    if (byte < 0xa0)
+        return sl_buf_put(out, sl_view_of(FROM_0X80[byte & 0x1f]), err);
+    return sl_buf_put(out, (struct sl_view){ pair, sizeof pair }, err);
+}
+
+sl_rc cut_put_utf8(struct sl_buf *out, struct sl_view text, struct sl_err *err)
+{
+    while (text.len > 0) {
+        size_t len = 0;
+        uint32_t point = sl_utf8_point(text, &len);
+        if (len == 0)
+            SL_TRY(put_windows_1252(out, text.at[0], err));
+        else if (point < ' ' && point != '\t' && point != '\n' && point != '\r')
+            SL_TRY(sl_buf_put(out, sl_view_of(" "), err));
+        else
+            SL_TRY(sl_buf_put(out, (struct sl_view){ text.at, len }, err));
+        text = cut_after(text, len > 0 ? len : 1);
+    }
+    return SL_OK;
+}
