@@ -10,6 +10,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "json/json.h"
+#include "json/lenient.h"
 
 /* Jansson would read /dev/urandom, past the seam, to make its hash tables hard to guess. With
  * SL_JSON_FIELDS_MAX fields, guessing them gains nothing. */
@@ -242,4 +243,42 @@ sl_rc sl_json_item_array(const struct sl_json *array, size_t index, size_t count
 
     SL_TRY(item(array, index, JSON_ARRAY, what, &value, err));
     return bounded_array(value, count_max, what, ret, err);
+}
+
+/* ---- lenient.h ---- */
+
+sl_rc sl_json_read_lenient(struct sl_view in, struct sl_json **ret, struct sl_err *err)
+{
+    json_error_t why = { 0 };
+
+    json_object_seed(TABLE_SEED);
+    json_t *root =
+        json_loadb((const char *)in.at, in.len, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, &why);
+    /* Jansson describes every syntax error, but not every failed allocation. */
+    if (root == NULL && (why.text[0] == '\0' || json_error_code(&why) == json_error_out_of_memory))
+        return sl_fail_memory(err);
+    *ret = (struct sl_json *)root;
+    return SL_OK;
+}
+
+const struct sl_json *sl_json_field(const struct sl_json *object, const char *key)
+{
+    return (const struct sl_json *)json_object_get(seen(object), key);
+}
+
+const struct sl_json *sl_json_item(const struct sl_json *array, size_t index)
+{
+    return (const struct sl_json *)json_array_get(seen(array), index);
+}
+
+const char *sl_json_string_field(const struct sl_json *object, const char *key)
+{
+    const char *value = json_string_value(json_object_get(seen(object), key));
+
+    return value != NULL ? value : "";
+}
+
+double sl_json_number_field(const struct sl_json *object, const char *key)
+{
+    return json_number_value(json_object_get(seen(object), key));
 }

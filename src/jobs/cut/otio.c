@@ -4,12 +4,12 @@
  * that OpenTimelineIO writes but JSON forbids, and drops times and effects, which would take most of
  * the memory.
  */
-#include <jansson.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "cut/internal.h"
 #include "xml/xml.h"
+#include "json/lenient.h"
 
 #define FRAME_MAX  1e15
 #define DIGITS_MAX 20
@@ -67,21 +67,9 @@ static sl_rc prepare(const struct cut_parser *p, struct sl_view text, struct sl_
     return depth > 0 && must_close ? cut_fail_truncated(p, err) : SL_OK;
 }
 
-static const char *string_of(const json_t *object, const char *key)
+static bool has_schema(const struct sl_json *object, const char *prefix)
 {
-    const char *value = json_string_value(json_object_get(object, key));
-
-    return value != NULL ? value : "";
-}
-
-static double number_of(const json_t *object, const char *key)
-{
-    return json_number_value(json_object_get(object, key));
-}
-
-static bool has_schema(const json_t *object, const char *prefix)
-{
-    return cut_starts_with(sl_view_of(string_of(object, "OTIO_SCHEMA")), prefix);
+    return cut_starts_with(sl_view_of(sl_json_string_field(object, "OTIO_SCHEMA")), prefix);
 }
 
 static long long bounded(double number, double most)
@@ -90,45 +78,47 @@ static long long bounded(double number, double most)
 }
 
 /* "folder/shot.[0001-0100].exr" */
-static struct sl_view sequence_url(const json_t *media, char out[CUT_VALUE_MAX])
+static struct sl_view sequence_url(const struct sl_json *media, char out[CUT_VALUE_MAX])
 {
-    const json_t *duration = json_object_get(json_object_get(media, "available_range"), "duration");
-    const char *base = string_of(media, "target_url_base");
-    const int digits = (int)bounded(number_of(media, "frame_zero_padding"), DIGITS_MAX);
-    const long long first = bounded(number_of(media, "start_frame"), FRAME_MAX);
-    double frames = number_of(duration, "value");
+    const struct sl_json *duration =
+        sl_json_field(sl_json_field(media, "available_range"), "duration");
+    const char *base = sl_json_string_field(media, "target_url_base");
+    const int digits = (int)bounded(sl_json_number_field(media, "frame_zero_padding"), DIGITS_MAX);
+    const long long first = bounded(sl_json_number_field(media, "start_frame"), FRAME_MAX);
+    double frames = sl_json_number_field(duration, "value");
 
-    if (number_of(duration, "rate") > 0 && number_of(media, "rate") > 0)
-        frames *= number_of(media, "rate") / number_of(duration, "rate");
+    if (sl_json_number_field(duration, "rate") > 0 && sl_json_number_field(media, "rate") > 0)
+        frames *= sl_json_number_field(media, "rate") / sl_json_number_field(duration, "rate");
     (void)snprintf(out, CUT_VALUE_MAX, "%s%s%s[%0*lld-%0*lld]%s", base,
                    base[0] == '\0' || base[strlen(base) - 1] == '/' ? "" : "/",
-                   string_of(media, "name_prefix"), digits, first, digits,
-                   first + bounded(frames - 0.5, FRAME_MAX), string_of(media, "name_suffix"));
+                   sl_json_string_field(media, "name_prefix"), digits, first, digits,
+                   first + bounded(frames - 0.5, FRAME_MAX),
+                   sl_json_string_field(media, "name_suffix"));
     return sl_view_of(out);
 }
 
-static const json_t *active_reference(const json_t *clip)
+static const struct sl_json *active_reference(const struct sl_json *clip)
 {
-    const json_t *all = json_object_get(clip, "media_references");
-    const char *key = string_of(clip, "active_media_reference_key");
+    const struct sl_json *all = sl_json_field(clip, "media_references");
+    const char *key = sl_json_string_field(clip, "active_media_reference_key");
 
     if (all == NULL)
-        return json_object_get(clip, "media_reference");
-    return json_object_get(all, key[0] != '\0' ? key : "DEFAULT_MEDIA");
+        return sl_json_field(clip, "media_reference");
+    return sl_json_field(all, key[0] != '\0' ? key : "DEFAULT_MEDIA");
 }
 
 /* Not inlined, so that its buffer is not part of every level of the recursion. */
-__attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p, const json_t *clip,
-                                                   bool sound, struct sl_err *err)
+__attribute__((noinline)) static sl_rc
+report_clip(const struct cut_parser *p, const struct sl_json *clip, bool sound, struct sl_err *err)
 {
-    const json_t *media = active_reference(clip);
-    const json_t *edl = json_object_get(json_object_get(clip, "metadata"), "cmx_3600");
-    const struct sl_view media_name = sl_view_of(string_of(media, "name"));
+    const struct sl_json *media = active_reference(clip);
+    const struct sl_json *edl = sl_json_field(sl_json_field(clip, "metadata"), "cmx_3600");
+    const struct sl_view media_name = sl_view_of(sl_json_string_field(media, "name"));
     char url[CUT_VALUE_MAX];
     struct cut_reference ref = {
-        .path = sl_view_of(string_of(media, "target_url")),
-        .name = cut_first_of(sl_view_of(string_of(clip, "name")), media_name),
-        .reel = sl_view_of(string_of(edl, "reel")),
+        .path = sl_view_of(sl_json_string_field(media, "target_url")),
+        .name = cut_first_of(sl_view_of(sl_json_string_field(clip, "name")), media_name),
+        .reel = sl_view_of(sl_json_string_field(edl, "reel")),
         .sound = sound,
     };
 
@@ -145,39 +135,33 @@ __attribute__((noinline)) static sl_rc report_clip(const struct cut_parser *p, c
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): prepare() has limited the depth */
-static sl_rc report_item(const struct cut_parser *p, const json_t *item, bool sound,
+static sl_rc report_item(const struct cut_parser *p, const struct sl_json *item, bool sound,
                          struct sl_err *err)
 {
     if (has_schema(item, "Timeline."))
-        item = json_object_get(item, "tracks");
+        item = sl_json_field(item, "tracks");
     if (has_schema(item, "Clip."))
         return report_clip(p, item, sound, err);
-    const json_t *children = json_is_array(item) ? item : json_object_get(item, "children");
-    sound |= strcmp(string_of(item, "kind"), "Audio") == 0;
-    for (size_t i = 0; i < json_array_size(children); i++)
-        SL_TRY(report_item(p, json_array_get(children, i), sound, err));
+    const struct sl_json *children =
+        sl_json_count(item) > 0 ? item : sl_json_field(item, "children");
+    sound |= strcmp(sl_json_string_field(item, "kind"), "Audio") == 0;
+    for (size_t i = 0; i < sl_json_count(children); i++)
+        SL_TRY(report_item(p, sl_json_item(children, i), sound, err));
     return SL_OK;
 }
 
 sl_rc cut_parse_otio(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(text.len);
-    json_error_t why = { 0 };
-    sl_rc rc = SL_OK;
+    SL_AUTO_FREE(json) *root = NULL;
 
     if (!cut_contains(text, "\"OTIO_SCHEMA\""))
         return prepare(p, text, NULL, err);
     SL_TRY(prepare(p, text, &json, err));
-    json_object_seed(1); /* or Jansson would read /dev/urandom, bypassing struct sl_os */
-    json_t *root =
-        json_loadb((const char *)json.at, json.len, JSON_DECODE_INT_AS_REAL | JSON_ALLOW_NUL, &why);
-    if (root == NULL)
-        return json_error_code(&why) == json_error_out_of_memory ? sl_fail_memory(err) : SL_OK;
+    SL_TRY(sl_json_read_lenient(sl_buf_view(&json), &root, err));
     sl_buf_clear(&json);
-    if (string_of(json_is_array(root) ? json_array_get(root, 0) : root, "OTIO_SCHEMA")[0] != '\0') {
-        p->format = "otio";
-        rc = report_item(p, root, false, err);
-    }
-    json_decref(root);
-    return rc;
+    if (!sl_json_has(sl_json_count(root) > 0 ? sl_json_item(root, 0) : root, "OTIO_SCHEMA"))
+        return SL_OK;
+    p->format = "otio";
+    return report_item(p, root, false, err);
 }
