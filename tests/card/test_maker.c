@@ -632,6 +632,52 @@ static void maker__names_the_reel_where_all_clips_are_of_one(void)
     }
 }
 
+/* Whether files with these digits between `before` and `after` get the remark. */
+static bool lacks_parts(const char *before, const char *digits, const char *after)
+{
+    SL_AUTO_FREE(maker) *m = fresh();
+    struct sl_maker_report r;
+    char path[200];
+
+    for (; *digits != '\0'; digits++) {
+        (void)snprintf(path, sizeof path, "%s%c%s", before, *digits, after);
+        see(m, path);
+    }
+    sl_maker_tell(m, &r);
+    return remarks(&r, "parts or frames");
+}
+
+static void maker__remarks_missing_parts_and_frames(void)
+{
+    static const char *const kinds[][2] = {
+        { "A001C001_261221_R1AB.000100", ".ari" },
+        { "A001C001_261221_R1AB.000100", ".arx" },
+        { "A001_12211000_C001/A001_12211000_C001_00000", ".dng" },
+        { "BMC01_1_2012-08-08_1633_C0002_00000", ".dng" },
+        { "CINEMA/A001_001/A001_001_20261221_00000", ".DNG" },
+        { "CONTENTS/CLIPS001/AA0001/AA00010", ".MXF" },
+        { "A_0001C001X240512_101112AB_CANON_00", ".MXF" },
+        { "A001_C001_12046M_00", ".R3D" },
+        { "BPAV/CLPR/000_0001/000_0001_0", ".MP4" },
+        { "DCIM/100GOPRO/GX0", "0001.MP4" },
+    };
+
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        CHECK(!lacks_parts(kinds[i][0], "312", kinds[i][1]));
+        CHECK(lacks_parts(kinds[i][0], "412", kinds[i][1]));
+    }
+    CHECK(lacks_parts("CONTENTS/CLIPS001/AA0001/AA00010", "23", ".MXF"));
+    CHECK(lacks_parts("DCIM/100GOPRO/GP0", "12", "0001.MP4")); /* GOPR0001.MP4 is the first */
+    CHECK(lacks_parts("DCIM/100ZCAME/ZCAM0099_000", "02", "_201811121522.MOV"));
+    CHECK(!lacks_parts("DCIM/100LEICA/L100000", "15", ".DNG"));
+    CHECK(!lacks_parts("DCIM/Camera/IMG_20261221_12000", "15", ".dng"));
+    CHECK(!lacks_parts("DCIM/100GOPRO/GX01000", "15", ".MP4"));
+    CHECK(!lacks_parts("ZOOM0001_Tr", "13", ".WAV"));
+    look(&(struct card){
+        "arri-raw", 1,
+        .paths = { "A001C001_midnight.2159999.ari", "A001C001_midnight.0000000.ari" } });
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -639,6 +685,7 @@ int main(void)
         CASE(maker__knows_what_their_other_cameras_write),
         CASE(maker__names_the_reel_where_all_clips_are_of_one),
         CASE(maker__remarks_what_is_missing),
+        CASE(maker__remarks_missing_parts_and_frames),
         CASE(maker__says_nothing_of_clips_where_there_is_no_camera),
         CASE(maker__remarks_names_that_others_cannot_have),
         CASE(maker__says_so_where_it_cannot_tell_capitals),

@@ -148,19 +148,6 @@ static struct series *series_of(struct sl_maker *m, size_t row, struct sl_view f
     return s;
 }
 
-static void note_part(struct sl_maker *m, struct series *s, const struct sl_maker_found *f)
-{
-    if (s->parts == NULL)
-        s->parts = calloc(SL_MAKER_NUMBERS, sizeof *s->parts);
-    if (s->parts == NULL) {
-        m->series_left = true;
-        return;
-    }
-    struct parts *p = &s->parts[f->number];
-    p->count = (uint16_t)(p->count + (p->count < UINT16_MAX));
-    p->last = f->part > p->last ? (uint16_t)f->part : p->last;
-}
-
 static void note_empty(struct sl_maker *m, size_t row, const struct sl_maker_found *f)
 {
     if (m->empty_count < SL_MAKER_LISTED) {
@@ -185,8 +172,6 @@ static void note_clip(struct sl_maker *m, size_t row, const struct sl_card_item 
     }
     set(s->clip, f->number);
     set(s->used, f->number);
-    if (f->has_part)
-        note_part(m, s, f);
 }
 
 static bool match_any(const char *const *patterns, size_t count, struct sl_view path, bool folder,
@@ -242,6 +227,8 @@ void sl_maker_see(void *maker, const struct sl_card_item *item)
     /* "._C0001.MP4" is what a Mac keeps beside C0001.MP4 on exFAT: no clip. */
     if (sl_card_skipped(item->type) || (name.len > 1 && memcmp(name.at, "._", 2) == 0))
         return;
+    if (item->type == SL_CARD_FILE)
+        sl_parts_see(&m->parts, path);
     for (size_t row = 0; row < sl_maker_count; row++)
         if (see_as(m, row, item, path, (struct sl_view){ path.at, from }))
             return;
@@ -275,10 +262,9 @@ void sl_maker_free(struct sl_maker *m)
 {
     if (m == NULL)
         return;
-    for (size_t i = 0; i < m->series_count; i++) {
-        free(m->series[i]->parts);
+    for (size_t i = 0; i < m->series_count; i++)
         free(m->series[i]);
-    }
+    sl_parts_clear(&m->parts);
     free(m->names);
     if (m->letters != (locale_t)0)
         freelocale(m->letters);

@@ -7,12 +7,9 @@
 
 #include "card/camera.h"
 #include "card/camera_patterns.h"
+#include "card/clip_parts.h"
 
 #define SERIES_WORDS ((SL_MAKER_NUMBERS + 63u) / 64u)
-
-struct parts { /* the files of one spanned clip */
-    uint16_t count, last;
-};
 
 struct series { /* one reel or folder, with a bit for each clip number */
     size_t row;
@@ -21,7 +18,6 @@ struct series { /* one reel or folder, with a bit for each clip number */
     char reel[SL_MAKER_REEL_BYTES], letter[2];
     unsigned digits;
     uint64_t clip[SERIES_WORDS], used[SERIES_WORDS], side[SERIES_WORDS];
-    struct parts *parts; /* SL_MAKER_NUMBERS elements, or NULL if no name has a part number */
 };
 
 struct sl_maker {
@@ -33,6 +29,7 @@ struct sl_maker {
     size_t series_count;
     struct series *series[SL_MAKER_SERIES_MAX];
     bool series_left; /* some series did not fit */
+    struct sl_parts parts;
     uint64_t empty_count;
     struct sl_maker_found empty[SL_MAKER_LISTED];
     size_t empty_row[SL_MAKER_LISTED];

@@ -196,12 +196,22 @@ static void list_without_sidecar(const struct series *s, struct list *l)
             put_clips(l, letter_of(s->row, s->letter), s->reel, s->digits, n, n);
 }
 
-/* Parts are counted from 1 without a gap, so the last tells how many there were. */
-static void list_lacking_parts(const struct series *s, struct list *l)
+static void remark_parts(const struct sl_parts *parts, struct sl_maker_report *r)
 {
-    for (uint32_t n = 0; s->parts != NULL && n < SL_MAKER_NUMBERS; n++)
-        if (s->parts[n].count < s->parts[n].last)
-            put_clips(l, letter_of(s->row, s->letter), s->reel, s->digits, n, n);
+    struct list l = { 0 };
+
+    for (size_t i = 0; i < parts->count; i++) {
+        const struct sl_maker_found *name = &parts->clips[i].name;
+        if (sl_parts_are_missing(&parts->clips[i]))
+            put_clips(&l, name->letter, name->reel, name->digits, name->number, name->number);
+    }
+    if (l.count > 0)
+        remark(r,
+               _("some clips are split over several files, and files are missing from: %s; look "
+                 "for these parts or frames on the previous and next cards"),
+               whole(&l));
+    if (parts->overflow)
+        remark(r, _("the card has too many clips to check them all for missing parts or frames"));
 }
 
 static const char *listed(const struct sl_maker *m,
@@ -214,18 +224,14 @@ static const char *listed(const struct sl_maker *m,
 
 static void remark_clips(const struct sl_maker *m, struct sl_maker_report *r)
 {
-    struct list gaps = { 0 }, parts = { 0 }, bare = { 0 }, empty = { 0 };
+    struct list gaps = { 0 }, bare = { 0 }, empty = { 0 };
 
     if (listed(m, list_gaps, &gaps) != NULL)
         remark(r,
                _("clip numbers are missing: %s; these clips were deleted in the camera, or are on "
                  "another card"),
                gaps.text);
-    if (listed(m, list_lacking_parts, &parts) != NULL)
-        remark(r,
-               _("some clips are split over several files, and files are missing from: %s; look on "
-                 "the previous and next cards"),
-               parts.text);
+    remark_parts(&m->parts, r);
 
     /* Descriptions: clips without one are named by their numbers, or else counted. */
     if (listed(m, list_without_sidecar, &bare) != NULL)

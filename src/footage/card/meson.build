@@ -5,6 +5,7 @@ sources = files(
   'camera_remarks.c',
   'card.c',
   'proxy_pairs.c',
+  'clip_parts.c',
   'content_hash.c',
   'unread_data.c',
   'digests.c',

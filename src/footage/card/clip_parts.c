@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds clips with missing parts or frames. A clip's files are numbered without gaps, so a range
+ * and a count are enough, however many frames it has. Only known names are checked: photos and the
+ * tracks of a sound recorder have numbers too, and gaps in those are normal.
+ */
+#include "card/clip_parts.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SLOTS          ((size_t)2 * SL_PARTS_CLIPS_MAX)
+#define ANY_START      UINT32_MAX
+#define DAY_SECONDS    86400u
+#define DROP_FRAME_DAY 2589408u /* frames in 24 hours of drop-frame timecode */
+
+static const struct numbering {
+    const char *patterns[7];
+    uint32_t start; /* the first file has this number, or a lower one */
+    bool frames;
+    bool any_folder; /* a clip can continue in another folder */
+} NUMBERINGS[] = {
+    /* ARRIRAW: the number comes from the timecode. */
+    { { "@@@@^###_*%%%%%%%.AR?", "@@@@^###_*.%%%%%%.AR?", "@@@@@@^###_*%%%%%%%.AR?" },
+      .start = ANY_START,
+      .frames = true },
+    /* CinemaDNG from Blackmagic and Sigma. */
+    { { "@@@@_!!!!!!!!_^###_%%%%%%.DNG", "*_!!!!-!!-!!_!!!!_^####_%%%%%%.DNG",
+        "@@@@_###_!!!!!!!!_%%%%%%.DNG" },
+      .start = 1,
+      .frames = true },
+    /* Other CinemaDNG that is named after reel and clip. */
+    { { "@@@@_C###_*%%%%%%.DNG", "@@@@C###_*%%%%%%.DNG", "@@@@C####_*%%%%%%.DNG" },
+      .start = ANY_START,
+      .frames = true },
+    /* RED, whose ProRes files are split at other points than its raw files. */
+    { { "@@@@_^###_*_%%%.R3D" }, .start = 1 },
+    { { "*.RDC/@@@@_^###_*_%%%.MOV" }, .start = 1 },
+    /* Canon XF. */
+    { { "CLIPS!!!/*/@@####%%.MXF", "@@@@@@^###?!!!!!!_!!!!!!??_?????_%%%.???",
+        "@@@@^###?!!!!!!??_CANON_%%.???", "@@@@^###?!!!!!!??_CANON%%.???" },
+      .start = 1 },
+    { { "BPAV/CLPR/*/@@@_####_%%.MP4" }, .start = 1, .any_folder = true },
+    { { "!!!GOPRO/GX%%####.MP4", "!!!GOPRO/GH%%####.MP4", "!!!GOPRO/GS%%####.360" },
+      .start = 1,
+      .any_folder = true },
+    { { "!!!GOPRO/GOPR####.MP4", "!!!GOPRO/GP%%####.MP4" }, .start = 0, .any_folder = true },
+    { { "!!!ZCAME/????####_%%%%_*.MOV", "!!!ZCAME/????####_%%%%_*.MP4" },
+      .start = 0,
+      .any_folder = true },
+};
+
+static const struct numbering *find_numbering(struct sl_view path, struct sl_maker_found *name)
+{
+    for (size_t i = 0; i < sizeof NUMBERINGS / sizeof *NUMBERINGS; i++)
+        for (const char *const *pattern = NUMBERINGS[i].patterns; *pattern != NULL; pattern++)
+            if (sl_maker_match(*pattern, path, false, name))
+                return &NUMBERINGS[i];
+    return NULL;
+}
+
+bool sl_parts_is_frame(struct sl_view path)
+{
+    struct sl_maker_found name;
+    const struct numbering *numbering = find_numbering(path, &name);
+
+    return numbering != NULL && numbering->frames;
+}
+
+/* The extension counts, so that the same clip in a second format does not fill a gap. */
+static uint64_t clip_key(const struct numbering *numbering, struct sl_view path,
+                         const struct sl_maker_found *name)
+{
+    const uint8_t *slash = numbering->any_folder ? NULL : memrchr(path.at, '/', path.len);
+    const struct sl_view folder = { path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
+    char text[64];
+
+    (void)snprintf(text, sizeof text, "%d %s %s%u %.3s", (int)(numbering - NUMBERINGS), name->reel,
+                   name->letter, (unsigned)name->number, (const char *)path.at + path.len - 3);
+    return sl_maker_hash(folder, (locale_t)0) ^ sl_maker_hash(sl_view_of(text), (locale_t)0);
+}
+
+/* NULL: there is no room for another clip. */
+static struct sl_parts_clip *find_or_add(struct sl_parts *parts, const struct sl_parts_clip *clip)
+{
+    size_t slot = (size_t)(clip->key % SLOTS);
+
+    if (parts->clips == NULL)
+        parts->clips = calloc(SL_PARTS_CLIPS_MAX, sizeof *parts->clips);
+    if (parts->slots == NULL)
+        parts->slots = calloc(SLOTS, sizeof *parts->slots);
+    if (parts->clips == NULL || parts->slots == NULL)
+        return NULL;
+    for (; parts->slots[slot] != 0; slot = (slot + 1) % SLOTS)
+        if (parts->clips[parts->slots[slot] - 1].key == clip->key)
+            return &parts->clips[parts->slots[slot] - 1];
+    if (parts->count == SL_PARTS_CLIPS_MAX)
+        return NULL;
+    parts->clips[parts->count++] = *clip;
+    parts->slots[slot] = (uint16_t)parts->count;
+    return &parts->clips[parts->count - 1];
+}
+
+void sl_parts_see(struct sl_parts *parts, struct sl_view path)
+{
+    struct sl_maker_found name;
+    const struct numbering *numbering = find_numbering(path, &name);
+
+    if (numbering == NULL)
+        return;
+    const struct sl_parts_clip empty = { .key = clip_key(numbering, path, &name),
+                                         .name = name,
+                                         .first = numbering->start };
+    struct sl_parts_clip *clip = find_or_add(parts, &empty);
+    if (clip == NULL) {
+        parts->overflow = true;
+        return;
+    }
+    clip->first = name.part < clip->first ? name.part : clip->first;
+    clip->last = name.part > clip->last ? name.part : clip->last;
+    clip->count++;
+}
+
+bool sl_parts_are_missing(const struct sl_parts_clip *clip)
+{
+    const uint32_t span = clip->last - clip->first + 1;
+    /* Frame numbers that follow the timecode start again at midnight. */
+    const bool crosses_midnight = clip->first == 0 && span >= 24 * DAY_SECONDS &&
+                                  (span % DAY_SECONDS == 0 || span % DROP_FRAME_DAY == 0);
+
+    return clip->count < span && !crosses_midnight;
+}
+
+void sl_parts_clear(struct sl_parts *parts)
+{
+    free(parts->clips);
+    free(parts->slots);
+    *parts = (struct sl_parts){ 0 };
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Tracks the numbered parts or frames of the clips on a card, to find clips that lack some.
+ */
+#pragma once
+
+#include "card/camera_patterns.h"
+
+#define SL_PARTS_CLIPS_MAX 16384u
+
+struct sl_parts_clip {
+    uint64_t key;
+    struct sl_maker_found name;
+    uint32_t first, last, count; /* the range of numbers that it should have, and its files */
+};
+
+struct sl_parts {                /* starts as zeros; takes at most about 1 MiB */
+    struct sl_parts_clip *clips; /* in the order of their first files */
+    uint16_t *slots;             /* hash table: index in `clips` plus 1, or 0 */
+    size_t count;
+    bool overflow; /* some clips are not tracked */
+};
+
+/* Counts the file if it is a part or frame. Files may come in any order. */
+void sl_parts_see(struct sl_parts *parts, struct sl_view path);
+bool sl_parts_are_missing(const struct sl_parts_clip *clip);
+void sl_parts_clear(struct sl_parts *parts);
+
+/* Returns whether the file is one frame of a clip, and not a photo. */
+bool sl_parts_is_frame(struct sl_view path);
