@@ -29,6 +29,7 @@ addJobs({
     "rolls": { is: ["READS"] }, "files": { is: ["READS"] }, "search": { is: ["READS"] },
     "try-cut": { is: ["READS"] }, "restore": { is: ["READS", "SHARED"] },
     "restore-proxies": { is: ["READS", "SHARED"] }, "restore-cut": { is: ["READS", "SHARED"] },
+    "try-proxies": { is: ["READS"] },
     "fetch-clip": { is: ["READS", "PAGE"], words: ["restore", "--", "{what}", "/tmp/clip"] },
 });
 

@@ -294,14 +294,10 @@ function lockerShelf(locker) {
 
 /** Saves that take files from many rolls. */
 function editingShelf() {
-    const { key, rolls } = watching;
-    const proxies = rolls.filter((/** @type {Told} */ one) => one.readable &&
-        /-proxies(~\d+)?$/.test(one.path));
-    const bytes = proxies.reduce((/** @type {number} */ sum, /** @type {Told} */ one) =>
-        sum + one.bytes, 0);
-    return [heading(_("For editing")), proxies.length > 0 &&
-        button("save-proxies", _("Save all proxy clips"), () => aside(saveProxies(bytes, key))),
-    button("save-cut", _("Save the originals of a cut"), () => aside(saveCut(key)))];
+    const { key } = watching;
+    return [heading(_("For editing")),
+        button("save-proxies", _("Save all proxy clips"), () => aside(saveProxies(key))),
+        button("save-cut", _("Save the originals of a cut"), () => aside(saveCut(key)))];
 }
 
 function filmView() {

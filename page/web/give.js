@@ -79,12 +79,19 @@ function saveClip(clip, key) {
 }
 
 /**
- * @param {number} bytes
+ * Any roll can contain a camera's proxy clips, so only a dry run knows their size.
  * @param {Told} key
  */
-function saveProxies(bytes, key) {
+async function saveProxies(key) {
+    moment();
+    const answer = await run("try-proxies", {}, key);
+    if (answer.exit === 3)
+        return question("no-proxies", (done) => [heading(_("This film has no proxy clips")),
+            big(_("Open a roll to save its originals.")), itSaid([answer.error]), back(done)]);
+    if (!answer.bytes)
+        return trouble(() => _("It was not saved"), answer);
     return saveOrder({ job: "restore-proxies", paths: {}, title: () => _("the proxy clips"),
-        bytes }, key);
+        bytes: answer.bytes }, key);
 }
 
 /** @param {Told} key */
@@ -202,6 +209,8 @@ function wasSaved(one, answer) {
         make("p paper", { dir: "ltr" }, named(footage.shownPath(answer.dest ?? answer.out ?? ""))),
         footage.afterSave(), answer.kept_files > 0 &&
             soft(say(_("Files that were already there: %s."), answer.kept_files)),
+        / no proxy clip/.test(one.warnings.join()) && make("p warning", { id: "no-proxy" },
+            _("Some footage has no proxy clips. The warnings below name it.")),
         / it is restored as /.test(one.warnings.join()) &&
             make("p warning", { id: "renamed" },
                 _("Some files got another name on this disk. The warnings below list them.")),

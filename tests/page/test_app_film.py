@@ -147,8 +147,14 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
     user.click("save-proxies")
     save_to(user, out)
     assert result(user) == "saved", user.text()
+    user.has("#no-proxy")
+    user.look("proxies")
     wanted = files_in(film.top / "small")
     assert files_in(out / film.roll) == wanted
+    [sound] = out.glob("*/plain.WAV")
+    assert sound.read_bytes() == b"more sound"
+    sound.unlink()
+    sound.parent.rmdir()
     dismiss(user)
     user.click("save-cut")
     user.at("cut")

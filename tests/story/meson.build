@@ -33,6 +33,7 @@ foreach story, suites : {
   '57-verify-an-export': ['long'],
   '57-withdrawn-consent': ['main'],
   '58-one-clip': ['main'],
+  '59-camera-proxies': ['long'],
   '59-proxies': ['long'],
   '59-report': ['long'],
   '59-small-copies': ['long'],

@@ -238,6 +238,34 @@ static bool pair(struct pairing *p, const struct seen_file *f)
     return false;
 }
 
+bool sl_clips_is_proxy(const char *path)
+{
+    struct caught unused;
+
+    for (size_t row = 0; row < sl_maker_count; row++) {
+        const struct sl_maker_copy *rules = sl_makers[row].copy;
+        for (size_t i = 0; i < sizeof sl_makers->copy / sizeof *rules && rules[i].copy != NULL;
+             i++) {
+            const char *end = end_for(rules[i].copy, path);
+            /* Nikon's "*.MP4" is a proxy only next to an original with the given extension. */
+            if (end != NULL && strchr(rules[i].clip, '.') == NULL &&
+                fits(rules[i].copy, end, (struct caught){ 0 }, &unused))
+                return true;
+        }
+    }
+    return false;
+}
+
+bool sl_clips_is_sound(const char *path)
+{
+    static const char *const others[] = { "RF64", "W64", "AIF", "AIFF", "FLAC", "MP3",
+                                          "M4A",  "AAC", "OGG", "OPUS", "WMA",  "CAF" };
+    const char *dot = strrchr(path, '.');
+
+    return dot != NULL && (is_one_of(dot + 1, SOUNDS, sizeof SOUNDS / sizeof *SOUNDS) ||
+                           is_one_of(dot + 1, others, sizeof others / sizeof *others));
+}
+
 /* ---- what they are called ---- */
 
 /* Kdenlive takes a file for another's small copy by its whole name, others by what stands before

@@ -27,6 +27,10 @@ struct sl_clips {
 };
 void sl_clips_clear(struct sl_clips *c);
 
+/* Whether the path alone shows a camera's proxy clip, or a sound recording. */
+bool sl_clips_is_proxy(const char *path);
+bool sl_clips_is_sound(const char *path);
+
 /* An observer that collects the clips during one walk. The caller owns *ret. */
 struct sl_clips_seen;
 sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err);

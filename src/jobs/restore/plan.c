@@ -195,14 +195,35 @@ static sl_rc read_manifest(struct plan *p, struct sl_view in, struct sl_err *err
     return sl_manifest_walk(in, &p->part, p->need, note_line, p, err);
 }
 
+static sl_rc rename_files(const struct sl_restore_in *in, struct plan *p, struct sl_err *err)
+{
+    const struct sl_roster *stored = &in->renames->stored;
+    const uint32_t group = (uint32_t)in->roll->index;
+    uint8_t path[SL_PATH_MAX];
+    struct sl_restore_rename to;
+
+    for (size_t i = 0; i < p->count; i++) {
+        struct plan_line *l = &p->lines[i];
+        const size_t row = sl_roster_seek(stored, group, sl_plan_path(p, l));
+        if (!sl_roster_is(stored, row, group, sl_plan_path(p, l)) ||
+            !sl_roster_note(stored, row, &to))
+            continue;
+        sl_paged_read(&in->renames->paths, to.at, path, to.bytes);
+        l->path_at = p->paths.len;
+        l->path_bytes = to.bytes;
+        SL_TRY(sl_buf_put(&p->paths, (struct sl_view){ path, to.bytes }, err));
+    }
+    return sl_roster_sound(stored, err);
+}
+
 sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err)
 {
     struct sl_view in = p->part.inline_manifest;
 
-    if (in.len > 0)
-        return read_manifest(p, in, err);
-    SL_TRY(manifest_from_pack(r, p, &in, err));
-    return read_manifest(p, in, err);
+    if (in.len == 0)
+        SL_TRY(manifest_from_pack(r, p, &in, err));
+    SL_TRY(read_manifest(p, in, err));
+    return r->in->renames != NULL ? rename_files(r->in, p, err) : SL_OK;
 }
 
 void sl_plan_free(struct plan *p)

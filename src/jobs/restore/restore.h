@@ -14,6 +14,15 @@
 #include "journal/load.h"
 #include "transfer/inventory.h"
 
+/* Files that are listed, selected and written under another path than their stored one. */
+struct sl_restore_renames {
+    struct sl_roster stored; /* of sl_restore_rename; the group is the roll's index */
+    struct sl_paged paths;
+};
+struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_MAX bytes */
+    size_t at, bytes;
+};
+
 struct sl_restore_in {
     const struct sl_os *os;
     const struct sl_reporter *voice;
@@ -28,8 +37,9 @@ struct sl_restore_in {
     const struct sl_roster *paths;
     uint32_t path_group;
     size_t path_count;
-    const char *dest;  /* folder; created if it is missing */
-    const char *under; /* folder within dest ("A001"), or NULL */
+    const struct sl_restore_renames *renames; /* or NULL */
+    const char *dest;                         /* folder; created if it is missing */
+    const char *under;                        /* folder within dest ("A001"), or NULL */
     bool dry_run, one_thread, low_memory;
     /* omit generated files, because the roll is restored beside another roll's files */
     bool card_only;

@@ -6,6 +6,7 @@ sources = files(
   'find_by_name.c',
   'name_scanner.c',
   'proxies.c',
+  'proxy_selection.c',
   'restore_setup.c',
   'selection.c',
   'selection_totals.c',

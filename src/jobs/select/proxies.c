@@ -82,9 +82,33 @@ static bool stays_as_original(const struct sl_journal *j, struct sl_roll *roll, 
     return true;
 }
 
-sl_rc sl_proxies_only(struct sl_journal *j, bool together, struct sl_err *err)
+sl_rc sl_proxies_only(struct sl_journal *j, struct sl_err *err)
 {
+    bool together = false;
+
     return sl_journal_sift_rolls(j, stays_as_original, &together, err);
+}
+
+static bool rename_if_proxies(const struct sl_journal *j, struct sl_roll *roll, void *together)
+{
+    (void)stays_as_original(j, roll, together);
+    return true;
+}
+
+sl_rc sl_proxies_merge(struct sl_journal *j, struct sl_roster *proxy_rolls, struct sl_err *err)
+{
+    bool together = true;
+
+    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        const char *end = end_of(roll.name, strlen(roll.name));
+        if (end == NULL || roll.locker < 0)
+            continue;
+        const struct sl_view card = { (const uint8_t *)roll.name, (size_t)(end - roll.name) };
+        SL_TRY(sl_roster_add(proxy_rolls, (uint32_t)roll.locker, card, &i, err));
+    }
+    SL_TRY(sl_roster_settle(proxy_rolls, err));
+    return sl_journal_sift_rolls(j, rename_if_proxies, &together, err);
 }
 
 /* ---- what people type ---- */

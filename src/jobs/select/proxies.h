@@ -5,6 +5,7 @@
  */
 #pragma once
 
+#include "base/name_index.h"
 #include "journal/load.h"
 
 /* Whether this is the name of a proxy roll. Names here include any suffix for duplicates:
@@ -18,10 +19,12 @@ void sl_proxies_of(const char *original, char ret[SL_ALIAS_MAX + 32]);
 bool sl_proxies_belong(const struct sl_roll *copies, const struct sl_roll *original);
 
 /* Reduce the loaded journal to its proxy rolls, renamed to their originals. The user can then type
- * A001 for the proxy clips of A001, and they are restored into its folder. With `together`, later
- * proxy clips (A001-proxies~2) also belong to A001, unless there is an A001~2; two rolls then have
- * the same name. */
-sl_rc sl_proxies_only(struct sl_journal *j, bool together, struct sl_err *err);
+ * A001 for the proxy clips of A001. */
+sl_rc sl_proxies_only(struct sl_journal *j, struct sl_err *err);
+/* Rename the proxy rolls likewise, but keep the originals, so that several rolls share a name and a
+ * folder. A001-proxies~2 belongs to A001 unless there is an A001~2. `proxy_rolls` gets the index
+ * (size_t) of each proxy roll, under its locker and its new name without "~2". */
+sl_rc sl_proxies_merge(struct sl_journal *j, struct sl_roster *proxy_rolls, struct sl_err *err);
 /* Convert an argument for use with such a journal: "camera/A001-proxies/CLIP" becomes
  * "camera/A001/CLIP". The caller frees the result. NULL: out of memory. */
 char *sl_proxies_word(const char *word);

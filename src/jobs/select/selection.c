@@ -45,6 +45,7 @@ struct wanting {
 struct sl_wanted sl_wanted_none(struct sl_pager *pager)
 {
     return (struct sl_wanted){ .pager = pager,
+                               .proxy_rolls = sl_roster_new(pager, sizeof(size_t)),
                                .paths = sl_roster_new(pager, sizeof(struct sl_wanted_path)),
                                .rolls = sl_table_new(pager, sizeof(struct sl_wanted_roll)),
                                .places = sl_table_of_numbers(pager) };
@@ -53,6 +54,7 @@ struct sl_wanted sl_wanted_none(struct sl_pager *pager)
 static void drop_rolls(struct sl_wanted *w)
 {
     sl_roster_clear(&w->paths);
+    sl_roster_clear(&w->proxy_rolls);
     sl_table_clear(&w->rolls);
     sl_table_clear(&w->places);
 }
@@ -109,6 +111,11 @@ static sl_rc want_roll(struct sl_wanted *w, const struct sl_roll *roll, bool nam
     r.named |= named;
     sl_table_set(&w->rolls, at, &r);
     return SL_OK;
+}
+
+sl_rc sl_wanted_add_roll(struct sl_wanted *w, const struct sl_roll *roll, struct sl_err *err)
+{
+    return want_roll(w, roll, false, err);
 }
 
 sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_view path,
@@ -176,15 +183,15 @@ static sl_rc seek(struct wanting *w, struct sl_view word, const struct sl_roll *
     char *own = strndup((const char *)word.at, word.len);
 
     SL_TRY(sl_have(own, err));
-    char *copy = w->ret->proxies ? sl_proxies_clip(own) : NULL; /* its ending may be another */
-    if (copy != NULL)
-        free(SL_TAKE(own));
     if (roll != NULL)
         w->in[w->count] = *roll;
-    w->sought[w->count] = (struct sl_sought){ .word = copy != NULL ? copy : own,
+    w->sought[w->count] = (struct sl_sought){ .word = own,
                                               .roll = roll != NULL ? &w->in[w->count] : NULL,
-                                              .path = roll != NULL && copy == NULL };
+                                              .path = roll != NULL };
     w->why[w->count++] = *why;
+    char *proxy = w->ret->proxies ? sl_proxies_clip(own) : NULL;
+    if (proxy != NULL) /* the original may not be uploaded yet; see is_alternative() */
+        w->sought[w->count++] = (struct sl_sought){ .word = proxy };
     return SL_OK;
 }
 
@@ -305,6 +312,8 @@ static bool are_two(const struct wanting *w, const struct hit *a, const struct h
     if (a->which != b->which || a->roll == b->roll)
         return false;
     const struct sl_roll one = roll_of(w, a), other = roll_of(w, b);
+    if (one.locker == other.locker && strcmp(one.name, other.name) == 0)
+        return false; /* a roll and its proxy roll */
     return a->is.sum != b->is.sum || !sl_journal_one_name(&one, &other);
 }
 
@@ -355,6 +364,12 @@ static sl_rc take_hits(struct wanting *w, struct sl_err *err)
     return sl_pager_sound(w->hits.pager, err);
 }
 
+/* Whether this term is the proxy's path for the term before it. It has no error of its own. */
+static bool is_alternative(const struct wanting *w, size_t term)
+{
+    return term < w->count && w->why[term].rc == SL_OK;
+}
+
 /* What fits nothing is the error; of several words each is said. */
 static sl_rc all_are_found(struct wanting *w, struct sl_err *err)
 {
@@ -362,7 +377,8 @@ static sl_rc all_are_found(struct wanting *w, struct sl_err *err)
 
     for (size_t i = 0; i < w->count; i++) {
         const struct sl_sought *s = &w->sought[i];
-        bool any = w->found[i];
+        bool any =
+            w->found[i] || is_alternative(w, i) || (is_alternative(w, i + 1) && w->found[i + 1]);
         if (!any && s->roll == NULL)
             SL_TRY(want_rolls(w, s->word, true, &any, err));
         if (any)
@@ -420,11 +436,12 @@ static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_
         .sl = sl, .open = o, .job = job, .ret = ret, .j = ret->journal, .hits.pager = ret->pager
     };
 
-    w.sought = calloc(count + 1, sizeof *w.sought);
-    w.in = calloc(count + 1, sizeof *w.in);
-    w.why = calloc(count + 1, sizeof *w.why);
-    w.best = calloc(count + 1, sizeof *w.best);
-    w.found = calloc(count + 1, sizeof *w.found);
+    const size_t terms = (job->proxies ? 2 * count : count) + 1;
+    w.sought = calloc(terms, sizeof *w.sought);
+    w.in = calloc(terms, sizeof *w.in);
+    w.why = calloc(terms, sizeof *w.why);
+    w.best = calloc(terms, sizeof *w.best);
+    w.found = calloc(terms, sizeof *w.found);
     sl_rc rc =
         w.sought != NULL && w.in != NULL && w.why != NULL && w.best != NULL && w.found != NULL
             ? SL_OK
@@ -488,7 +505,7 @@ static sl_rc read_journal(struct sl *sl, struct sl_vault_open *o, const struct s
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
-    SL_TRY(sl_proxies_only(ret->journal, true, err));
+    SL_TRY(sl_proxies_merge(ret->journal, &ret->proxy_rolls, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING,

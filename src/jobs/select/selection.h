@@ -34,7 +34,9 @@ struct sl_wanted {
     struct sl_table places;
     bool in_folders;  /* each roll gets its own folder, even if there is only one */
     char coming[400]; /* clips of an edit whose originals are not uploaded yet, or "" */
-    bool proxies;     /* the journal has only proxy rolls, under the names of their originals */
+    bool proxies;     /* the journal has its proxy rolls under the names of their originals */
+    struct sl_roster proxy_rolls;             /* see sl_proxies_merge() */
+    const struct sl_restore_renames *renames; /* borrowed; or NULL */
 };
 
 /* Resolve the job's arguments. The caller clears *ret, even after a failure. SL_E_MISSING: an
@@ -48,6 +50,8 @@ void sl_wanted_clear(struct sl_wanted *w);
 /* Add a copy of `path` to the selection, and add its roll if that is new. */
 sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_view path,
                     const struct sl_wanted_path *is, struct sl_err *err);
+/* Add a whole roll to the selection. */
+sl_rc sl_wanted_add_roll(struct sl_wanted *w, const struct sl_roll *roll, struct sl_err *err);
 /* Finish the selection: compute its size, and choose each roll's folder. */
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
                        struct sl_err *err);

@@ -247,6 +247,7 @@ sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct s
                    r.twin ? o->vault->lockers[ret->roll.locker].alias : "", r.twin ? "/" : "",
                    ret->roll.name);
     in->under = w->in_folders || w->rolls.count > 1 ? ret->under : NULL;
+    in->renames = w->renames;
     in->card_only = w->proxies;
     return sl_wanted_sound(w, err);
 }

@@ -629,6 +629,7 @@ sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_r
     SL_TRY(sl_have(c, err));
     used.in_folders = w->in_folders || w->rolls.count > 1;
     used.proxies = w->proxies;
+    used.renames = w->renames;
     c->names.pager = w->pager;
     c->clips = sl_roster_new(w->pager, sizeof(struct clip));
     c->pending = c->reels = c->absent = c->coming = sl_buf_upto(LIST_MAX);

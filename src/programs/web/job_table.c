@@ -79,6 +79,7 @@ static const struct web_errand ERRANDS[] = {
     { "search", 0, { "ls", "--", "{pattern}" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
     { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
+    { "try-proxies", 0, { "restore", "--dry-run", "--proxies", "--", "{file}" } },
     { "restore-proxies", WEB_SHARED, { "restore", "--proxies", "--", "{disk}" } },
     { "try-cut", 0, { "restore", "--dry-run", "--used-in={upload}", "--", "{file}" } },
     { "restore-cut", WEB_SHARED, { "restore", "--used-in={upload}", "--", "{disk}" } },
