@@ -70,12 +70,18 @@ static size_t json_escape(struct sl_view text, uint32_t *ret)
 /* "&#233;" or "&#xE9;" */
 static size_t xml_escape(struct sl_view text, uint32_t *ret)
 {
-    char code[12] = "", *end = NULL;
-
-    memcpy(code, text.at, text.len < sizeof code ? text.len : sizeof code - 1);
-    const bool hex = code[2] == 'x';
-    *ret = (uint32_t)strtoull(code + (hex ? 3 : 2), &end, hex ? 16 : 10);
-    return code[1] == '#' && *end == ';' ? (size_t)(end - code) + 1 : 0;
+    if (text.len < 4 || text.at[1] != '#')
+        return 0;
+    const uint32_t base = text.at[2] == 'x' ? 16 : 10;
+    *ret = 0;
+    for (size_t i = base == 16 ? 3 : 2; i < text.len && i < sizeof "&#x10FFFF"; i++) {
+        const uint8_t pair[2] = { '0', text.at[i] };
+        uint8_t digit = 0;
+        if (!sl_hex_read_any((struct sl_view){ pair, 2 }, &digit, 1) || digit >= base)
+            return text.at[i] == ';' ? i + 1 : 0;
+        *ret = *ret * base + digit;
+    }
+    return 0;
 }
 
 /* Decodes an escaped character to UTF-8, and returns its length; 0 if there is none. */

@@ -6,7 +6,6 @@
 #include "select/clip_name.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "select/camera_names.h"
@@ -115,6 +114,11 @@ static enum sl_clip_role role_of(const char *ending)
     return IS_IN(ending, FOOTAGE) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
 }
 
+bool sl_clip_is_video(const char *ending)
+{
+    return role_of(ending) == SL_CLIP_VIDEO;
+}
+
 struct folded {
     char *text;
     size_t len, capacity;
@@ -218,6 +222,15 @@ static bool drop_suffix(char *name)
 
 /* ---- frames and numbered stills ---- */
 
+static uint64_t number_at(const char *text)
+{
+    uint64_t number = 0;
+
+    for (size_t i = 0; i < NUMBER_DIGITS_MAX && text[i] >= '0' && text[i] <= '9'; i++)
+        number = number * 10 + (uint64_t)(text[i] - '0');
+    return number;
+}
+
 /* Cuts a name whose number begins at `at` to its sequence's key. Bare numbers share the key "#". */
 static void cut_to_sequence(char *key, size_t at)
 {
@@ -266,7 +279,7 @@ static void describe_picture(const char *folder, struct sl_clip_file *file)
         file->is.role = SL_CLIP_FRAME;
         cut_to_sequence(file->key, at);
     } else if (at < end && end - at <= NUMBER_DIGITS_MAX) {
-        file->is.number = strtoull(file->stem + at, NULL, 10);
+        file->is.number = number_at(file->stem + at);
         copy_key(file->series, file->stem);
         cut_to_series(file->series, at);
     }
@@ -305,8 +318,10 @@ sl_rc sl_clip_file_of(const char *path, struct sl_clip_file *ret, struct sl_err 
 
 static void add_key(struct sl_clip_keys *keys, const struct sl_clip_key *key)
 {
-    if (keys->count < SL_CLIP_KEYS_MAX)
-        keys->at[keys->count++] = *key;
+    if (keys->count == SL_CLIP_KEYS_MAX)
+        return;
+    keys->at[keys->count] = *key;
+    keys->at[keys->count++].derived |= key->is.role == SL_CLIP_PROXY;
 }
 
 struct frame_pattern {
@@ -327,7 +342,7 @@ static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
     if (end > 1 && name[end - 1] == 'd') {
         at = run_start(name, end - 1, DIGITS);
         ret->at = at > 0 ? at - 1 : 0;
-        ret->width = (size_t)strtoull(name + at, NULL, 10);
+        ret->width = (size_t)number_at(name + at);
         return name[ret->at] == '%';
     }
     if (digits >= 2 && strncmp(name + digits - 2, "$f", 2) == 0) {
@@ -339,8 +354,8 @@ static bool find_frame_pattern(const char *name, struct frame_pattern *ret)
     at = run_start(name, digits - 1, DIGITS);
     *ret = (struct frame_pattern){ .at = run_start(name, at, " "),
                                    .width = end - digits,
-                                   .first = strtoull(name + at, NULL, 10),
-                                   .last = strtoull(name + digits, NULL, 10) };
+                                   .first = number_at(name + at),
+                                   .last = number_at(name + digits) };
     return at < digits - 1 && (at == 0 || name[at - 1] == ' ');
 }
 
@@ -371,7 +386,7 @@ static bool widen_pattern(const char *name, struct frame_pattern *pattern)
         return false;
     for (size_t i = 0; i < pattern->width; i++)
         scale *= 10;
-    const uint64_t base = strtoull(name + at, NULL, 10) * scale;
+    const uint64_t base = number_at(name + at) * scale;
     pattern->at = at;
     pattern->first += base;
     pattern->last = base + (pattern->last < scale ? pattern->last : scale - 1);
@@ -439,6 +454,7 @@ sl_rc sl_clip_keys_of(const char *written, struct sl_clip_keys *ret, struct sl_e
         key = whole; /* the dot may be part of the name: "Scene 1.2" */
         add_keys(ret, folder, &key);
     }
+    key.derived = true;
     while (ret->count < SL_CLIP_KEYS_MAX && (drop_media_ending(&key) || drop_suffix(key.key)))
         add_keys(ret, folder, &key);
     return SL_OK;
@@ -452,6 +468,9 @@ bool sl_clip_fits(const struct sl_clip_key *key, const struct sl_clip_traits *fi
     if (key->scope == SL_CLIP_SERIES)
         return same && file->role == SL_CLIP_STILL && file->number >= key->first &&
                file->number <= key->last;
+    if (key->scope == SL_CLIP_FRAMES && file->role == SL_CLIP_SOUND)
+        return strcmp(written->ending, "dng") ==
+               0; /* CinemaDNG has a WAV file next to its frames */
     if (key->scope == SL_CLIP_FRAMES)
         return file->role == SL_CLIP_FRAME && (same || !IS_IN(written->ending, PHOTOS));
     if (key->scope == SL_CLIP_PARTS && file->part == 0)

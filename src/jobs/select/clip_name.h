@@ -49,6 +49,7 @@ struct sl_clip_key {
     /* What the name says. If it has a `part` that no stored file has, that part is missing. */
     struct sl_clip_traits is;
     enum sl_clip_scope scope; /* the files that this key can mean */
+    bool derived;             /* the name is that of a proxy clip, or had a suffix */
     uint64_t first, last;     /* the numbers of SL_CLIP_SERIES */
 };
 struct sl_clip_keys { /* about 17 KiB */
@@ -60,6 +61,9 @@ struct sl_clip_keys { /* about 17 KiB */
 sl_rc sl_clip_keys_of(const char *written, struct sl_clip_keys *ret, struct sl_err *err);
 /* Whether `key` can mean a stored file that has its text as `key` or `series`. */
 bool sl_clip_fits(const struct sl_clip_key *key, const struct sl_clip_traits *file);
+
+/* Whether files with this extension can hold video. */
+bool sl_clip_is_video(const char *ending);
 
 /* Folds a name or path as keys are folded, with '/' between folders. Words that do not fit are
  * left out. Fails only if out of memory. */

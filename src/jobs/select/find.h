@@ -20,7 +20,7 @@ enum sl_fit {
     SL_FIT_PERHAPS, /* the path's roll is incomplete or unreadable; `line` is NULL */
     SL_FIT_FOLDER,  /* a folder has that name */
     SL_FIT_PATTERN, /* a file matches the wildcards */
-    SL_FIT_NAME,    /* a file has exactly that name, possibly plus an extension */
+    SL_FIT_NAME,    /* a file has that name, or belongs to the clip with that name */
     SL_FIT_PATH,    /* that exact path exists */
 };
 struct sl_found {
@@ -28,10 +28,11 @@ struct sl_found {
     enum sl_fit fit;
     const struct sl_roll *roll; /* valid during this call */
     const struct sl_manifest_line *line;
+    bool indirect; /* found by the rules of clip_name.h, not by its own name */
 };
 typedef sl_rc sl_find_each(void *who, const struct sl_found *found, struct sl_err *err);
-/* Read each roll once, and call `each` for every match of every search term. Unreadable rolls are
- * skipped. */
+/* Call `each` for every match of every search term, roll by roll, and then for the indirect ones.
+ * Unreadable rolls are skipped, with a warning if a match elsewhere could hide that. */
 sl_rc sl_find_named(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
                     const struct sl_sought *words, size_t count, sl_find_each *each, void *who,
                     struct sl_err *err);

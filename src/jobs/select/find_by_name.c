@@ -2,7 +2,7 @@
  *
  * Finds a clip by its name as written on a log sheet: without the camera's folders, in any letter
  * case, without its extension, or with the wildcards * and ?. This is used when the path that the
- * user gave does not exist.
+ * user gave does not exist. A second pass adds the files that clip_search.c chooses.
  */
 #include "select/find.h"
 
@@ -15,6 +15,7 @@
 #include "base/edit_distance.h"
 #include "base/message.h"
 #include "home/later_lockers.h"
+#include "select/clip_search.h"
 #include "select/restore_setup.h"
 
 #define SHOWN_MOST 3u /* in an error */
@@ -86,12 +87,23 @@ struct rests { /* what a word may say of a file in the roll at hand; NULL: no mo
     bool pattern;
 };
 
+struct term {
+    enum sl_fit best;            /* of its direct matches */
+    struct sl_clip_search *clip; /* NULL if its last name has * or ?, or it is a plain path */
+};
+
 struct finding {
     const struct sl_sought *words;
     size_t count;
     struct rests *rests;        /* of each word */
     const struct sl_roll *roll; /* this one: */
     struct sl_roll at_hand;
+    struct term *terms;
+    bool seeks_clips, second_pass;
+    bool *revisit;         /* by roll: it may have indirect matches */
+    bool found_anywhere;   /* a term that searches all rolls has a match */
+    struct sl_roll unread; /* a roll that could not be listed, if it has a name */
+    struct sl_clip_file file;
     sl_find_each *each;
     void *who;
 };
@@ -153,6 +165,73 @@ static bool fits(const struct sl_sought *s, const struct rests *r, const char *p
     return found;
 }
 
+/* Whether the folders that a term gives, if any, are the last folders of `path`. */
+static bool is_in_named_folder(const struct rests *r, const char *path)
+{
+    for (size_t i = 0; i < RESTS_MOST && r->at[i] != NULL; i++) {
+        const char *slash = strrchr(r->at[i], '/');
+        if (slash == NULL)
+            return true;
+        char pattern[SL_PATH_MAX + 3];
+        (void)snprintf(pattern, sizeof pattern, "%.*s/*", (int)(slash - r->at[i]), r->at[i]);
+        if (fnmatch(pattern, tail_of(path, pattern), FNM_PATHNAME | FNM_CASEFOLD) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool is_below_folder(const char *path, const char *name)
+{
+    for (const char *at = path, *slash = NULL; (slash = strchr(at, '/')) != NULL; at = slash + 1)
+        if ((size_t)(slash - at) == strlen(name) && strncmp(at, name, strlen(name)) == 0)
+            return true;
+    return false;
+}
+
+static sl_rc report_match(struct finding *f, const struct sl_found *found, struct sl_err *err)
+{
+    f->found_anywhere |= f->words[found->which].roll == NULL;
+    return f->each(f->who, found, err);
+}
+
+/* An indirect match never widens a path or wildcards, and never displaces a folder. */
+static sl_rc report_indirect(struct finding *f, const char *path, struct sl_found *found,
+                             struct sl_err *err)
+{
+    const struct term *term = &f->terms[found->which];
+    const char *name = tail_of(f->words[found->which].word, "");
+
+    if (term->best == SL_FIT_PATH || term->best == SL_FIT_PATTERN ||
+        (term->best == SL_FIT_FOLDER && is_below_folder(path, name)) ||
+        !sl_clip_search_chooses(term->clip, &f->file))
+        return SL_OK;
+    found->fit = term->best == SL_FIT_FOLDER ? SL_FIT_FOLDER : SL_FIT_NAME;
+    found->indirect = true;
+    return report_match(f, found, err);
+}
+
+static sl_rc match_term(struct finding *f, size_t which, const struct sl_manifest_line *l,
+                        const char *path, struct sl_err *err)
+{
+    const struct sl_sought *s = &f->words[which];
+    struct term *term = &f->terms[which];
+    struct sl_found found = { .which = which, .roll = f->roll, .line = l, .fit = SL_FIT_PATH };
+    const bool from_card = l->made[0] == '\0', folder = l->type == SL_MANIFEST_FOLDER;
+    const bool direct = (s->path && strcmp(s->word, path) == 0) ||
+                        (from_card && fits(s, &f->rests[which], path, folder, &found.fit));
+    const bool candidate = term->clip != NULL && from_card && !folder &&
+                           is_in_named_folder(&f->rests[which], path) &&
+                           sl_clip_search_weigh(term->clip, &f->file);
+
+    if (f->second_pass)
+        return candidate && !direct ? report_indirect(f, path, &found, err) : SL_OK;
+    f->revisit[f->roll->index] |= candidate && !direct;
+    if (!direct)
+        return SL_OK;
+    term->best = found.fit > term->best ? found.fit : term->best;
+    return report_match(f, &found, err);
+}
+
 static sl_rc look_at(void *who, const struct sl_manifest_line *l, struct sl_err *err)
 {
     struct finding *f = who;
@@ -162,16 +241,11 @@ static sl_rc look_at(void *who, const struct sl_manifest_line *l, struct sl_err 
         return SL_OK;
     memcpy(path, l->path, l->path_bytes);
     path[l->path_bytes] = '\0';
-    for (size_t i = 0; i < f->count; i++) {
-        const struct sl_sought *s = &f->words[i];
-        struct sl_found found = { .which = i, .roll = f->roll, .line = l, .fit = SL_FIT_PATH };
-        if (s->roll != NULL && s->roll->index != f->roll->index)
-            continue;
-        bool there = s->path && strcmp(s->word, path) == 0;
-        if (there || (l->made[0] == '\0' &&
-                      fits(s, &f->rests[i], path, l->type == SL_MANIFEST_FOLDER, &found.fit)))
-            SL_TRY(f->each(f->who, &found, err));
-    }
+    if (f->seeks_clips)
+        SL_TRY(sl_clip_file_of(path, &f->file, err));
+    for (size_t i = 0; i < f->count; i++)
+        if (looks_in(&f->words[i], f->roll))
+            SL_TRY(match_term(f, i, l, path, err));
     return SL_OK;
 }
 
@@ -204,7 +278,7 @@ static sl_rc look_through(struct sl *sl, const struct sl_vault_open *o, struct s
         f->at_hand = sl_roll_at(j, i);
         f->roll = &f->at_hand;
         SL_TRY(sl_journal_sound(j, err));
-        if (!is_wanted(f, f->roll))
+        if (f->second_pass ? !f->revisit[i] : !is_wanted(f, f->roll))
             continue;
         for (size_t k = 0; k < f->count; k++)
             f->rests[k] = rests_of(&f->words[k], o->vault, f->roll);
@@ -212,9 +286,44 @@ static sl_rc look_through(struct sl *sl, const struct sl_vault_open *o, struct s
         sl_rc rc = sl_restore_walk(&in, look_at, f, &why);
         if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
             return sl_fail(err, rc, "%s", why.text);
-        if (rc != SL_OK || !f->roll->whole)
+        if (rc == SL_E_BROKEN)
+            f->unread = *f->roll;
+        if (!f->second_pass && (rc != SL_OK || !f->roll->whole))
             SL_TRY(tell_unsure(f, err));
     }
+    return SL_OK;
+}
+
+static sl_rc prepare_term(const struct sl_sought *s, struct term *ret, struct sl_err *err)
+{
+    const char *name = tail_of(s->word, "");
+
+    if (name[0] == '\0' || strpbrk(name, "*?") != NULL)
+        return SL_OK;
+    ret->clip = malloc(sizeof *ret->clip);
+    SL_TRY(sl_have(ret->clip, err));
+    SL_TRY(sl_clip_search_begin(name, ret->clip, err));
+    if (s->path && !ret->clip->is_sequence)
+        free(SL_TAKE(ret->clip));
+    return SL_OK;
+}
+
+static sl_rc search_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+                          struct finding *f, struct sl_err *err)
+{
+    for (size_t i = 0; i < f->count; i++) {
+        SL_TRY(prepare_term(&f->words[i], &f->terms[i], err));
+        f->seeks_clips |= f->terms[i].clip != NULL;
+    }
+    SL_TRY(look_through(sl, o, j, f, err));
+    if (!f->seeks_clips)
+        return SL_OK;
+    f->second_pass = true;
+    SL_TRY(look_through(sl, o, j, f, err));
+    if (f->found_anywhere && f->unread.name[0] != '\0')
+        sl_tell(sl, SL_SAY_WARNING,
+                _("roll '%s' could not be searched: it may have another clip with this name"),
+                f->unread.name);
     return SL_OK;
 }
 
@@ -227,8 +336,15 @@ sl_rc sl_find_named(struct sl *sl, const struct sl_vault_open *o, struct sl_jour
     if (count == 0)
         return SL_OK;
     f.rests = calloc(count, sizeof *f.rests);
-    SL_TRY(sl_have(f.rests, err));
-    sl_rc rc = look_through(sl, o, j, &f, err);
+    f.terms = calloc(count, sizeof *f.terms);
+    f.revisit = calloc(sl_journal_all_rolls(j) + 1, sizeof *f.revisit);
+    sl_rc rc = f.rests != NULL && f.terms != NULL && f.revisit != NULL
+                   ? search_rolls(sl, o, j, &f, err)
+                   : sl_fail_memory(err);
+    for (size_t i = 0; f.terms != NULL && i < count; i++)
+        free(f.terms[i].clip);
+    free(f.terms);
+    free(f.revisit);
     free(f.rests);
     return rc;
 }

@@ -2,6 +2,7 @@
 sources = files(
   'camera_names.c',
   'clip_name.c',
+  'clip_search.c',
   'complete_roll.c',
   'find_by_name.c',
   'name_scanner.c',

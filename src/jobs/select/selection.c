@@ -20,6 +20,7 @@ struct hit { /* its path stands behind it */
     size_t path_bytes;
     size_t which;
     enum sl_fit fit;
+    bool indirect;
     size_t roll; /* its index, and 1 */
     struct sl_wanted_path is;
 };
@@ -277,6 +278,7 @@ static sl_rc note_hit(void *who, const struct sl_found *found, struct sl_err *er
     struct hit h = { .path_bytes = path.len,
                      .which = found->which,
                      .fit = found->fit,
+                     .indirect = found->indirect,
                      .roll = found->roll->index + 1 };
 
     if (w->found[found->which] && found->fit < w->best[found->which])
@@ -326,7 +328,7 @@ static bool is_copy_of_another(const struct wanting *w, const struct hit *h)
     if (w->sought[h->which].roll != NULL || !sl_proxies_are(copies.name))
         return false;
     for (size_t at = 0; next_hit(w, &at, &o);) {
-        if (o.which != h->which || o.fit != w->best[o.which])
+        if (o.which != h->which || o.fit != w->best[o.which] || (o.indirect && !h->indirect))
             continue;
         const struct sl_roll other = roll_of(w, &o);
         if (sl_proxies_belong(&copies, &other))
@@ -335,12 +337,35 @@ static bool is_copy_of_another(const struct wanting *w, const struct hit *h)
     return false;
 }
 
-/* Of a word only what fits it best. Of a bare name in several rolls it is said. */
-static sl_rc take_hits(struct wanting *w, struct sl_err *err)
+struct namesakes {       /* of one search term */
+    struct hit first[2]; /* in the latest roll: the first direct and the first indirect match */
+    bool reported;
+};
+
+static void report_namesakes(const struct wanting *w, const struct hit *h, struct namesakes *seen)
+{
+    struct hit *like = &seen->first[h->indirect ? 1 : 0], other = *like;
+
+    if (h->fit != SL_FIT_NAME || seen->reported || like->roll == h->roll)
+        return;
+    if (other.roll == 0) { /* another file of the clip, so only the rolls can be compared */
+        other = seen->first[0];
+        other.is.sum = h->is.sum;
+    }
+    *like = *h;
+    seen->reported = other.roll != 0 && are_two(w, &other, h);
+    if (seen->reported)
+        sl_tell(w->sl, SL_SAY_INFO,
+                _("several rolls contain '%s': each copy is restored into a folder named after "
+                  "its roll"),
+                sl_show(w->sought[h->which].word).text);
+}
+
+/* Selects the best matches of each term. */
+static sl_rc take_hits(struct wanting *w, struct namesakes *seen, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) path = sl_buf_upto(SL_PATH_MAX + 1);
-    struct hit h, last = { 0 }, taken = { 0 };
-    size_t said = w->count;
+    struct hit h, last = { 0 };
     bool copy = false;
 
     for (size_t at = 0; next_hit(w, &at, &h);) {
@@ -352,14 +377,7 @@ static sl_rc take_hits(struct wanting *w, struct sl_err *err)
         SL_TRY(sl_paged_copy(&w->hits, at - h.path_bytes, h.path_bytes, &path, err));
         const struct sl_roll roll = roll_of(w, &h);
         SL_TRY(sl_wanted_add(w->ret, &roll, sl_buf_view(&path), &h.is, err));
-        if (taken.roll != 0 && are_two(w, &taken, &h) && h.fit == SL_FIT_NAME && said != h.which) {
-            sl_tell(w->sl, SL_SAY_INFO,
-                    _("several rolls contain '%s': each copy is restored into a folder named after "
-                      "its roll"),
-                    sl_show(w->sought[h.which].word).text);
-            said = h.which;
-        }
-        taken = h;
+        report_namesakes(w, &h, &seen[h.which]);
     }
     return sl_pager_sound(w->hits.pager, err);
 }
@@ -397,7 +415,11 @@ static sl_rc look_for_them(struct wanting *w, struct sl_err *err)
 {
     SL_TRY(sl_find_named(w->sl, w->open, w->ret->journal, w->sought, w->count, note_hit, w, err));
     SL_TRY(all_are_found(w, err));
-    return take_hits(w, err);
+    struct namesakes *seen = calloc(w->count + 1, sizeof *seen);
+    SL_TRY(sl_have(seen, err));
+    const sl_rc rc = take_hits(w, seen, err);
+    free(seen);
+    return rc;
 }
 
 /* ---- all of them ---- */
