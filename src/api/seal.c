@@ -14,9 +14,11 @@
 #include "crypto/age_stream.h"
 #include "home/passphrase.h"
 #include "members/identity.h"
+#include "text/armor_advice.h"
 
 #define PIECE_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define BUFFER_MAX    (2u * PIECE_BYTES + SL_AGE_STREAM_SLACK)
+#define PIPE_WAIT_MS  500u       /* for more of a file that has been refused */
 #define PROGRESS_STEP (4u << 20) /* bytes between two words on progress */
 
 /* Only these two commands have --force, so only they recommend it. */
@@ -251,18 +253,46 @@ static sl_rc write_good(struct flow *f, const struct unlocking *u, sl_rc rc, str
     return wrote;
 }
 
+static sl_rc keep_start(struct sl_buf *start, const uint8_t *piece, size_t got, struct sl_err *err)
+{
+    const size_t space = start->limit - start->len;
+
+    return sl_buf_put(start, (struct sl_view){ piece, got < space ? got : space }, err);
+}
+
+/* Replaces the error if the file is a saved mail. A pipe may have delivered only the greeting so
+ * far, so this reads on, but does not wait for a pipe that stays silent. */
+static sl_rc explain_refusal(struct flow *f, struct sl_buf *start, uint8_t *piece, size_t got,
+                             struct sl_err *err)
+{
+    const struct sl_os *os = f->in->os;
+
+    while (got > 0 && start->len < start->limit &&
+           (!f->in->waits || os->ready(os->self, f->in->fd, false, PIPE_WAIT_MS) > 0) &&
+           sl_in_read(f->sl, f->in, piece, PIECE_BYTES, &got, NULL) == SL_OK)
+        SL_TRY(keep_start(start, piece, got, err));
+    while (got > 0 && start->len > PIECE_BYTES / 2 && start->at[start->len - 1] != '\n')
+        start->len--; /* half a line of Base64 would look invalid */
+    const char *advice = sl_text_armor_advice(sl_buf_view(start));
+    return advice != NULL ? sl_fail(err, SL_E_BROKEN, "%s", advice) : SL_E_BROKEN;
+}
+
 static sl_rc unseal_flow(struct flow *f, const struct unlocking *u, struct sl_age_reader *r,
                          uint8_t *piece, struct sl_err *err)
 {
+    AUTO_ROOM start = room_new(PIECE_BYTES);
     sl_rc rc = SL_OK;
     size_t got = 0;
 
     do {
         SL_TRY(next_piece(f, piece, &got, err));
+        SL_TRY(keep_start(&start, piece, got, err));
         rc = got > 0 ? sl_age_reader_put(r, (struct sl_view){ piece, got }, f->made, err)
                      : sl_age_reader_finish(r, f->made, err);
         rc = write_good(f, u, rc, err);
     } while (rc == SL_OK && got > 0);
+    if (rc == SL_E_BROKEN)
+        return explain_refusal(f, &start, piece, got, err);
     SL_TRY(rc);
     return sl_out_finish(f->out, err);
 }

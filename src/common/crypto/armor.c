@@ -234,7 +234,11 @@ sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf 
         if (r->where == AFTER) {
             struct sl_view rest = sl_cur_take(&c, c.left);
             if (blanks(rest) != rest.len)
-                return broken(r, _("unexpected text after the END line"), err);
+                return broken(
+                    r,
+                    _("unexpected text after the END line\n"
+                      "  keep only the lines from BEGIN AGE to END AGE, and cut away the rest"),
+                    err);
             SL_TRY(skip_blank(r, rest.len, err));
         }
         if (c.left > 0)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'armor_advice.c',
   'code_points.c',
   'file_name.c',
   'find_age_files.c',

@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Recognises what mail programs and editors do to age's ASCII armor. It only chooses a message:
+ * decryption stays as strict as age.
+ */
+#include "text/armor_advice.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "base/fields.h"
+#include "base/message.h"
+#include "crypto/armor.h"
+#include "text/mail_escapes.h"
+#include "text/text.h"
+
+static sl_rc note_found(void *found, struct sl_view file, struct sl_err *err)
+{
+    (void)file;
+    (void)err;
+    *(bool *)found = true;
+    return SL_OK;
+}
+
+static bool contains_age_file(struct sl_view text)
+{
+    bool found = false;
+
+    return sl_text_sealed_files(text, 0, note_found, &found, NULL) == SL_OK && found;
+}
+
+static bool is_utf16(struct sl_view text)
+{
+    static const char wide[] = "B\0E\0G\0I\0N\0 \0A\0G\0E"; /* in either byte order */
+
+    return memmem(text.at, text.len, wide, sizeof wide - 1) != NULL;
+}
+
+static bool has_markup(struct sl_view text)
+{
+    static const char *const signs[] = { "encoding: quoted-printable",
+                                         "encoding: base64",
+                                         "<html",
+                                         "<br>",
+                                         "<br/",
+                                         "<br /",
+                                         "</div>",
+                                         "</p>",
+                                         "<pre>",
+                                         "{\\rtf",
+                                         "=3D" };
+
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
+        const size_t len = strlen(signs[i]);
+        for (size_t at = 0; at + len <= text.len; at++)
+            if (strncasecmp((const char *)text.at + at, signs[i], len) == 0)
+                return true;
+    }
+    return false;
+}
+
+/* Looks for empty lines, spaces and no-break spaces. `body` begins after the BEGIN mark. */
+static bool has_added_space(struct sl_view body)
+{
+    for (bool first = true; body.len > 0; first = false) {
+        struct sl_view line = sl_view_until(&body, '\n');
+        if (line.len > 0 && line.at[line.len - 1] == '\r')
+            line.len--;
+        if (sl_field_past(&line, SL_ARMOR_END))
+            return line.len > 0;
+        if (sl_field_begins(line, "-"))
+            return false; /* a truncated END line */
+        if (line.len == 0 && !first)
+            return true;
+        for (size_t i = 0; i < line.len; i++)
+            if (line.at[i] == ' ' || line.at[i] == '\t' || line.at[i] == '\r' || line.at[i] == 0xa0)
+                return true;
+    }
+    return false;
+}
+
+static const char *advise_on_lines(struct sl_view text, size_t begin)
+{
+    if (begin > 0 && strchr("> \t|", text.at[begin - 1]) != NULL)
+        return _("the encrypted text is quoted or indented\n"
+                 "  keep only the lines from BEGIN AGE to END AGE, and cut away the '>' and spaces "
+                 "at the start of each line");
+    if (has_added_space(text_from(text, begin + strlen(SL_ARMOR_BEGIN))))
+        return _("spaces or line breaks in the encrypted text were changed\n"
+                 "  keep only the lines from BEGIN AGE to END AGE, and cut away empty lines and "
+                 "spaces around lines; or ask for the file as an attachment");
+    for (size_t i = 0; i < begin; i++)
+        if (text.at[i] > ' ')
+            return _("the file has other text before the encrypted text\n"
+                     "  cut away everything before the BEGIN AGE line and after the END AGE line");
+    return NULL;
+}
+
+const char *sl_text_armor_advice(struct sl_view start)
+{
+    if (start.len == 0 || sl_field_begins(start, "age-encryption.org/"))
+        return NULL;
+    if (is_utf16(start))
+        return _(
+            "the encrypted text was saved as UTF-16 (\"Unicode\")\n"
+            "  save only the lines from BEGIN AGE to END AGE, in the encoding UTF-8 without BOM");
+    const uint8_t *begin = memmem(start.at, start.len, SL_ARMOR_BEGIN, strlen(SL_ARMOR_BEGIN));
+    if (begin == NULL && (memchr(start.at, '\0', start.len) != NULL || !contains_age_file(start)))
+        return NULL;
+    if (has_markup(start))
+        return _("the encrypted text is inside a saved mail or formatted text\n"
+                 "  open it, and save its attachment, or copy the lines from BEGIN AGE to END AGE "
+                 "into a plain text file (UTF-8)");
+    if (begin == NULL)
+        return _("the first line of the encrypted text is missing or changed\n"
+                 "  the file must start with -----BEGIN AGE ENCRYPTED FILE-----");
+    if (sl_field_begins(start, "\xef\xbb\xbf"))
+        return _(
+            "the encrypted text was saved with a byte order mark (BOM)\n"
+            "  save only the lines from BEGIN AGE to END AGE, in the encoding UTF-8 without BOM");
+    return advise_on_lines(start, (size_t)(begin - start.at));
+}
