@@ -31,7 +31,7 @@ static void manifest_on_card(struct world *w, struct world_os *os)
 static void link_on_card(struct world *w, struct world_os *os)
 {
     (void)os;
-    world_must(symlink("b", world_path(w, "card/shortcut")) == 0, "link");
+    world_must(symlink("gone", world_path(w, "card/shortcut")) == 0, "link");
 }
 
 static void many_links(struct world *w, struct world_os *os)
@@ -40,7 +40,7 @@ static void many_links(struct world *w, struct world_os *os)
     for (unsigned i = 0; i < 40; i++) {
         char name[32];
         (void)snprintf(name, sizeof name, "card/l%u", i);
-        world_must(symlink("b", world_path(w, name)) == 0, "link");
+        world_must(symlink("gone", world_path(w, name)) == 0, "link");
     }
 }
 

@@ -4,6 +4,7 @@
 foreach story, suites : {
   '10-seal-in-place-of-age': ['main'],
   '11-damage-and-refusals': ['main'],
+  '11-decrypt-saved-mail': ['asan'],
   '12-passphrases': ['long'],
   '13-the-command': ['main'],
   '14-completion': ['main'],
@@ -26,6 +27,7 @@ foreach story, suites : {
   '55-dying-card': ['root'],
   '55-key-in-memory': ['long'],
   '55-live-system': ['root'],
+  '53-indexes-and-links': ['asan'],
   '53-lists': ['asan'],
   '56-clear': ['main'],
   '57-dates-stay': ['long'],

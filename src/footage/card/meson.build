@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'camera.c',
+  'camera_index.c',
   'camera_patterns.c',
   'camera_remarks.c',
   'card.c',
@@ -15,6 +16,7 @@ sources = files(
   'identity.c',
   'identity_legacy.c',
   'leave_out.c',
+  'links.c',
   'os_files.c',
   'read_errors.c',
   'read_first.c',

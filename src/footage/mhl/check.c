@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "card/camera_index.h"
 #include "mhl/internal.h"
 #include "mhl/paths.h"
 #include "mhl/text.h"
@@ -340,9 +341,9 @@ static struct word compare(const struct sl_mhl_book *b, const struct sl_mhl_entr
 static enum sl_mhl_said graver(enum sl_mhl_said a, enum sl_mhl_said b)
 {
     static const int weight[] = {
-        [SL_MHL_SAYS_NOTHING] = 0,  [SL_MHL_SAYS_NEW] = 1,        [SL_MHL_SAYS_EXISTS] = 2,
-        [SL_MHL_SAYS_UNHASHED] = 3, [SL_MHL_SAYS_UNCOMPARED] = 4, [SL_MHL_SAYS_AGREES] = 5,
-        [SL_MHL_SAYS_ALTERED] = 6,
+        [SL_MHL_SAYS_NOTHING] = 0,   [SL_MHL_SAYS_NEW] = 1,        [SL_MHL_SAYS_EXISTS] = 2,
+        [SL_MHL_SAYS_UNHASHED] = 3,  [SL_MHL_SAYS_UNCOMPARED] = 4, [SL_MHL_SAYS_AGREES] = 5,
+        [SL_MHL_SAYS_REWRITTEN] = 6, [SL_MHL_SAYS_ALTERED] = 7,
     };
 
     return weight[a] >= weight[b] ? a : b;
@@ -371,6 +372,7 @@ static sl_rc tell_said(struct sl_mhl_check *c, const struct word *w, struct sl_v
     case SL_MHL_SAYS_AGREES: c->teller.counts.agreed++; break;
     case SL_MHL_SAYS_EXISTS: c->teller.counts.existed++; break;
     case SL_MHL_SAYS_ALTERED: return tell_altered(c, &w->how, path, err);
+    case SL_MHL_SAYS_REWRITTEN: return sl_mhl_tell(&c->teller, SL_MHL_REWRITTEN, path, "", err);
     case SL_MHL_SAYS_NEW: return sl_mhl_tell(&c->teller, SL_MHL_NEW, path, "", err);
     case SL_MHL_SAYS_UNCOMPARED:
         return sl_mhl_tell(&c->teller, SL_MHL_UNCOMPARED, path, w->why, err);
@@ -391,6 +393,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     struct word now = { .said = SL_MHL_SAYS_NOTHING };
     uint32_t first = UINT32_MAX; /* generation that names it, of any history */
     static const struct sl_mhl_ignore always;
+    bool matches_one = false;
     bool left_out = !has_lists(c) || sl_mhl_is_list(path) || sl_mhl_ignores(&always, path, false);
 
     SL_TRY(come_to(c, path, err));
@@ -416,10 +419,13 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
             left_out = true;
             continue;
         }
+        matches_one |= one.how.same;
         if (graver(one.said, now.said) != now.said)
             now = one;
         first = e->first < first ? e->first : first;
     }
+    if (now.said == SL_MHL_SAYS_ALTERED && matches_one && sl_camera_is_index(path, size))
+        now.said = SL_MHL_SAYS_REWRITTEN;
     c->teller.counts.later += first > 1 && now.said == SL_MHL_SAYS_AGREES;
     if (now.said == SL_MHL_SAYS_NOTHING && !left_out)
         now.said = SL_MHL_SAYS_NEW;
@@ -458,7 +464,7 @@ bool sl_mhl_check_agrees(const struct sl_mhl_check *c)
     const struct sl_mhl_counts *n = &c->teller.counts;
 
     for (int i = 0; i < SL_MHL_FINDINGS; i++) {
-        if (i != SL_MHL_NEW && i != SL_MHL_MOVED && n->found[i] > 0)
+        if (i != SL_MHL_NEW && i != SL_MHL_MOVED && i != SL_MHL_REWRITTEN && n->found[i] > 0)
             return false;
     }
     return n->generations + n->lists > 0;

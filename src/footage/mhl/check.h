@@ -30,6 +30,7 @@ enum sl_mhl_finding {
     SL_MHL_ALTERED,
     SL_MHL_MISSING,
     SL_MHL_MOVED,      /* absent, but the same content is elsewhere on the card */
+    SL_MHL_REWRITTEN,  /* a camera's index that matches one manifest, but not another */
     SL_MHL_NEW,        /* not listed in any manifest */
     SL_MHL_UNCOMPARED, /* listed, but could not be compared with any hash */
     SL_MHL_UNHASHED,   /* listed, but no manifest has a hash of it */
@@ -95,6 +96,7 @@ enum sl_mhl_said {
     SL_MHL_SAYS_AGREES,  /* every hash that could be compared matches */
     SL_MHL_SAYS_EXISTS,  /* the manifest requires only that it exists */
     SL_MHL_SAYS_ALTERED,
+    SL_MHL_SAYS_REWRITTEN,
     SL_MHL_SAYS_NEW,
     SL_MHL_SAYS_UNCOMPARED,
     SL_MHL_SAYS_UNHASHED, /* listed without a hash, and not as an existence-only record */
@@ -159,7 +161,7 @@ sl_rc sl_mhl_check_end(struct sl_mhl_check *c, struct sl_err *err);
 
 const struct sl_mhl_counts *sl_mhl_check_counts(const struct sl_mhl_check *c);
 /* Returns whether the check passed: there was at least one manifest, and no finding other than
- * SL_MHL_NEW and SL_MHL_MOVED. */
+ * SL_MHL_NEW, SL_MHL_MOVED and SL_MHL_REWRITTEN. */
 bool sl_mhl_check_agrees(const struct sl_mhl_check *c);
 /* Returns the number of hash table slots probed in all indexes. */
 uint64_t sl_mhl_check_steps(const struct sl_mhl_check *c);

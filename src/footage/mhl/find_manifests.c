@@ -215,6 +215,9 @@ const char *sl_mhl_finding_words(enum sl_mhl_finding what)
     case SL_MHL_ALTERED: return _("the file differs from the manifest");
     case SL_MHL_MISSING: return _("the file is listed, but missing");
     case SL_MHL_MOVED: return _("the file was moved or renamed");
+    case SL_MHL_REWRITTEN:
+        return _("the camera's index file (not a clip) changed between two manifests, and matches "
+                 "one of them");
     case SL_MHL_NEW: return _("the file is not in any checksum manifest");
     case SL_MHL_UNCOMPARED:
         return _("the file is listed in a checksum manifest, but could not be compared with its "
@@ -248,6 +251,7 @@ const char *sl_mhl_finding_name(enum sl_mhl_finding what)
         [SL_MHL_ALTERED] = "altered",
         [SL_MHL_MISSING] = "missing",
         [SL_MHL_MOVED] = "moved",
+        [SL_MHL_REWRITTEN] = "rewritten",
         [SL_MHL_NEW] = "new",
         [SL_MHL_UNCOMPARED] = "uncompared",
         [SL_MHL_UNHASHED] = "uncompared",

@@ -28,7 +28,8 @@ enum part { TAKEN, PASSED_OVER, SPOILS /* the folder's hashes say nothing then *
 static enum part part_of_file(const struct sl_mhl_history *h, const struct sl_mhl_entry *e,
                               enum sl_mhl_said said)
 {
-    if (said == SL_MHL_SAYS_ALTERED || said == SL_MHL_SAYS_UNCOMPARED)
+    if (said == SL_MHL_SAYS_ALTERED || said == SL_MHL_SAYS_REWRITTEN ||
+        said == SL_MHL_SAYS_UNCOMPARED)
         return SPOILS;
     if (e == NULL) /* new, or left out; or only a history further up knows it */
         return said == SL_MHL_SAYS_NEW || said == SL_MHL_SAYS_NOTHING ? PASSED_OVER : SPOILS;

@@ -272,6 +272,11 @@ static void remark_rest(const struct offload *o, struct sl_facts *f)
         sl_facts_tell(f, SL_REMARK,
                       _("macOS or Windows added or changed its own system files on the card after "
                         "this roll was started; these changes are not in the roll"));
+    if (o->links > 0)
+        sl_facts_tell(f, SL_REMARK,
+                      _("symbolic links (such as '%s') that were not copied, because what they "
+                        "point to is in the roll: %" PRIu64),
+                      o->first_link, o->links);
     if (o->of_system > 0)
         sl_facts_tell(f, SL_REMARK,
                       N_("%" PRIu64 " operating system file or folder on the card was skipped, "

@@ -14,6 +14,7 @@
 #include "card/camera.h"
 #include "card/card.h"
 #include "card/content_hash.h"
+#include "card/links.h"
 #include "card/read_first.h"
 #include "card/read_second.h"
 #include "clear/clear.h"
@@ -211,8 +212,11 @@ struct offload {
     char skipped_shown[SKIPPED_SHOWN][200];
     uint64_t of_system; /* operating system files that we have no permission to read */
     char of_system_shown[150];
-    bool seen_as_begun; /* sl_card_see_as() is in effect */
-    bool systems_came;  /* operating system files differ from those in the roll */
+    uint64_t links; /* symbolic links whose targets are in the roll */
+    char first_link[80];
+    struct sl_table link_targets; /* for sl_card_link_is_internal() */
+    bool seen_as_begun;           /* sl_card_see_as() is in effect */
+    bool systems_came;            /* operating system files differ from those in the roll */
     /* another roll name under which this card was started here, or "" */
     char other_name[SL_ALIAS_MAX + 1];
 };

@@ -10,8 +10,6 @@
 #include "mhl/paths.h"
 #include "offload/internal.h"
 
-#define BOOK_BYTES_MAX (UINT64_C(64) << 20)
-
 static sl_rc spell(const char *path, struct sl_buf *ret, struct sl_err *err)
 {
     *ret = sl_buf_upto(strlen(path) * SL_MHL_SPELLING_GROWS + 1);
@@ -67,25 +65,11 @@ bool sl_excused_deleted(const struct offload *o, struct sl_view path)
     return ret;
 }
 
-/* Lists of clips, states and thumbnails' indexes. What is not named here counts as footage. */
-static bool is_book(struct sl_view path)
+/* Damage leaves a file's time as it was. But a camera's clock is often behind the computer's, so
+ * new or deleted clips also show that the card was in the camera again. */
+bool sl_excused_rewritten(const struct offload *o)
 {
-    static const char *const endings[] = { "XML", "BIN", "BDM", "MPL", "CPI", "CTG", "IND",
-                                           "IDX", "DAT", "BNP", "INP", "INT", "TXT", NULL };
-    const struct sl_view name = sl_mhl_name_of(path);
+    const struct lists *l = &o->lists;
 
-    if (name.len < 5 || name.at[name.len - 4] != '.')
-        return false;
-    for (const char *const *at = endings; *at != NULL; at++)
-        if (strncasecmp((const char *)name.at + name.len - 3, *at, 3) == 0)
-            return true;
-    return false;
-}
-
-/* Damage leaves a file's time as it was. */
-bool sl_excused_rewritten(const struct offload *o, struct sl_view path)
-{
-    const struct sl_card_stamp *now = &o->reader.item->stamp;
-
-    return is_book(path) && now->size <= BOOK_BYTES_MAX && now->mtime_s > o->lists.newest_s;
+    return l->older_indexes == 0 || l->has_new_clips || l->deleted > 0;
 }

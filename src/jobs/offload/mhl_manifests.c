@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "card/camera_index.h"
 #include "offload/internal.h"
 
 #define FOLDER "ascmhl"
@@ -60,9 +61,12 @@ static sl_rc found(void *who, enum sl_mhl_finding what, struct sl_view path, con
                    struct sl_err *err)
 {
     struct lists *l = who;
-    char name[90], text[400];
+    const struct sl_card_item *item = l->of->reader.item; /* if the file is new or altered */
+    const bool is_index = what == SL_MHL_ALTERED && sl_camera_is_index(path, item->stamp.size);
+    char name[90], text[sizeof l->older_shown[0]];
 
     (void)err;
+    l->has_new_clips |= what == SL_MHL_NEW && !item->of_system && sl_maker_knows(item);
     /* No list says what it should be; or its bytes are there. */
     if (what == SL_MHL_NEW || what == SL_MHL_UNHASHED || what == SL_MHL_MOVED)
         return SL_OK;
@@ -72,7 +76,7 @@ static sl_rc found(void *who, enum sl_mhl_finding what, struct sl_view path, con
         l->deleted++;
         return SL_OK;
     }
-    if (what == SL_MHL_ALTERED && sl_excused_rewritten(l->of, path)) {
+    if (what == SL_MHL_REWRITTEN || (is_index && item->stamp.mtime_s >= l->newest_s)) {
         l->rewritten++;
         return SL_OK;
     }
@@ -82,8 +86,21 @@ static sl_rc found(void *who, enum sl_mhl_finding what, struct sl_view path, con
     (void)snprintf(text, sizeof text, _("the card's MHL check failed: '%s': %s%s%s%s"),
                    sl_plain(path, name, sizeof name), sl_mhl_finding_words(what),
                    detail[0] != '\0' ? " (" : "", detail, detail[0] != '\0' ? ")" : "");
-    keep_words(l, text);
+    if (!is_index)
+        keep_words(l, text);
+    else if (l->older_indexes < SL_LISTS_SHOWN)
+        (void)snprintf(l->older_shown[l->older_indexes], sizeof text, "%s", text);
+    l->older_indexes += is_index;
     return SL_OK;
+}
+
+static void judge_older_indexes(struct lists *l)
+{
+    if (sl_excused_rewritten(l->of))
+        l->rewritten += l->older_indexes;
+    else
+        for (uint64_t i = 0; i < l->older_indexes; i++)
+            keep_words(l, i < SL_LISTS_SHOWN ? l->older_shown[i] : "");
 }
 
 sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
@@ -266,6 +283,9 @@ sl_rc sl_lists_file_ends(struct offload *o, const struct sl_content_digest *d, s
         memcpy(l->chain_was, d->sha256, sizeof l->chain_was);
     if (l->check != NULL)
         SL_TRY(sl_mhl_check_file(l->check, sl_card_path(item), item->stamp.size, &all, &said, err));
+    /* A "failed" hash is never compared, so no copy of this index could be verified. */
+    if (said == SL_MHL_SAYS_ALTERED && sl_camera_is_index(sl_card_path(item), item->stamp.size))
+        said = SL_MHL_SAYS_REWRITTEN;
     return l->writer != NULL ? write_file(l, item, &all, said, err) : SL_OK;
 }
 
@@ -338,6 +358,7 @@ sl_rc sl_lists_end(struct offload *o, struct sl_err *err)
     if (l->check == NULL)
         return SL_OK;
     SL_TRY(sl_mhl_check_end(l->check, err));
+    judge_older_indexes(l);
     l->counts = *sl_mhl_check_counts(l->check);
     return SL_OK;
 }
@@ -350,8 +371,8 @@ void sl_lists_stop(struct offload *o)
     sl_mhl_writer_free(SL_TAKE(l->writer));
     sl_digest_set_free(SL_TAKE(l->hashes));
     l->running = 0;
-    l->differing = l->deleted = l->rewritten = 0;
-    l->writes = l->extends = false;
+    l->differing = l->deleted = l->rewritten = l->older_indexes = 0;
+    l->has_new_clips = l->writes = l->extends = false;
     l->manifest = l->chain = NULL;
     l->counts = (struct sl_mhl_counts){ 0 };
 }

@@ -24,9 +24,13 @@ struct lists {
     struct sl_err seeing; /* the error, if collecting `places` failed */
     uint64_t bytes;       /* total size of the manifests on the card */
     int64_t newest_s;     /* modification time of the newest manifest */
-    bool has_history;     /* the card's root has an ascmhl folder */
-    bool in_the_way;      /* the card's root has a file named ascmhl */
-    char chain_path[24];  /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
+    bool has_new_clips;   /* a camera's file is in no manifest */
+    /* altered index files that are older than the newest manifest, and the first messages */
+    uint64_t older_indexes;
+    char older_shown[SL_LISTS_SHOWN][400];
+    bool has_history;    /* the card's root has an ascmhl folder */
+    bool in_the_way;     /* the card's root has a file named ascmhl */
+    char chain_path[24]; /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
     /* State of the current read. */
     struct sl_mhl_check *check; /* NULL if the card has no manifests */
     struct sl_digest_set *hashes;
@@ -69,10 +73,10 @@ void sl_lists_stop(struct offload *o);
 /* Checks that the paths that the user declared as deleted (sl_offload_in) are really absent. */
 sl_rc sl_excused_check(const struct offload *o, struct sl_err *err);
 /* sl_excused_deleted() returns whether the user declared a missing file as deleted.
- * sl_excused_rewritten() returns whether the altered file being read is a camera's index file, not
- * a clip, and is newer than every manifest. */
+ * sl_excused_rewritten() returns whether the camera itself changed the altered index files
+ * (SAFE-31). That is known only when the whole card has been read. */
 bool sl_excused_deleted(const struct offload *o, struct sl_view path);
-bool sl_excused_rewritten(const struct offload *o, struct sl_view path);
+bool sl_excused_rewritten(const struct offload *o);
 /* Returns whether an interrupted clearing explains this finding. */
 bool sl_excused_cleared(const struct offload *o, enum sl_mhl_finding what);
 

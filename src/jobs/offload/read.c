@@ -80,6 +80,7 @@ static void skip_of_system(struct offload *o, const char *name)
 sl_rc sl_reader_skip(struct offload *o, struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
+    bool internal = false;
     char shown[150];
 
     SL_TRY(sl_lists_closed(o, err));
@@ -91,6 +92,14 @@ sl_rc sl_reader_skip(struct offload *o, struct sl_err *err)
     }
     if (item->type == SL_CARD_FILLER) /* no footage is in it */
         return SL_OK;
+    if (item->type == SL_CARD_LINK)
+        SL_TRY(sl_card_link_is_internal(o->card, item, &o->lists.pager, &o->link_targets, &internal,
+                                        err));
+    if (internal) { /* SAFE-32; a target that proves unreadable withholds the verdict itself */
+        if (o->links++ == 0)
+            (void)sl_plain(sl_card_path(item), o->first_link, sizeof o->first_link);
+        return SL_OK;
+    }
     if (o->skipped < SKIPPED_SHOWN)
         (void)snprintf(
             o->skipped_shown[o->skipped], sizeof o->skipped_shown[0], _("'%s' was left out: %s"),
@@ -422,6 +431,8 @@ void sl_reader_clear(struct offload *o)
 
     sl_hashing_end(o);
     sl_lists_stop(o);
+    sl_table_clear(&o->link_targets);
+    o->link_targets = (struct sl_table){ 0 };
     sl_reports_stop(o);
     sl_made_clear(o);
     sl_bad_clear(o);

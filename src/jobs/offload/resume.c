@@ -205,7 +205,7 @@ static sl_rc start_afresh(struct offload *o, const char *why, struct sl_err *err
     o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, why);
     sl_reader_clear(o);
     o->resumed_bytes = 0;
-    o->skipped = o->of_system = 0;
+    o->skipped = o->links = o->of_system = 0;
     o->of_system_shown[0] = '\0';
     SL_TRY(sl_begun_forget(o, err));
     return sl_reader_begin(o, err);
