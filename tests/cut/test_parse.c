@@ -96,6 +96,24 @@ static void cut__may_have_a_byte_order_mark_and_carriage_returns(void)
     }
 }
 
+static void edl__pairs_each_reel_with_its_clip(void)
+{
+    GIVES("1 A001 V C 0 1 0 1\n*FROM CLIP NAME: a\n*TO CLIP NAME: b", "V|a|A001;V|b|;edl");
+    GIVES("1 B001 V D 9 0 1 0 1\n*FROM CLIP NAME: a\n*TO CLIP NAME: b", "V|a|;V|b|B001;edl");
+    GIVES("1 A001 V C 0 1 0 1\n*FROM CLIP NAME: a\n"
+          "2 A001 V C 1 1 1 1\n2 B001 V D 9 0 9 1 10\n*TO CLIP NAME: b",
+          "V|a|A001;V|b|B001;edl");
+}
+
+static void kdenlive__finds_the_original_of_a_slowed_proxy_clip(void)
+{
+    GIVES("<mlt><producer id='slow' resource='0.5:1f.mkv' mlt_service='timewarp'>"
+          "<property name='kdenlive:id'>4</property></producer><entry producer='slow'/>"
+          "<chain id='bin'><property name='kdenlive:id'>4</property>"
+          "<property name='kdenlive:originalurl'>a.mov</property></chain></mlt>",
+          "Va.mov||;mlt");
+}
+
 static void cut__is_refused_if_truncated(void)
 {
     char text[TEXT_BYTES];
@@ -163,6 +181,8 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(cut__lists_its_media_in_any_encoding),
         CASE(cut__may_have_a_byte_order_mark_and_carriage_returns),
+        CASE(edl__pairs_each_reel_with_its_clip),
+        CASE(kdenlive__finds_the_original_of_a_slowed_proxy_clip),
         CASE(cut__is_refused_if_truncated),
         CASE(cut__is_refused_if_empty_or_binary),
         CASE(other_text__is_left_to_the_scan),

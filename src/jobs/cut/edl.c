@@ -27,6 +27,8 @@ enum side { FROM, TO };
 struct event {
     uint64_t number;
     size_t lines;
+    bool transition;
+    struct sl_view previous_reel;
     struct cut_reference sides[2];
     enum side named_last;
     struct sl_view files[2]; /* "SOURCE FILE" does not say which side it means */
@@ -127,7 +129,7 @@ static sl_rc finish_event(const struct cut_parser *p, struct event *e, struct sl
         from->name.len = from->path.len = 0;
     }
     /* A transition on one line has the reel of the incoming clip. */
-    if (e->lines == 1 && to->name.len > 0) {
+    if (e->lines == 1 && e->transition && to->name.len > 0) {
         to->reel = from->reel;
         from->reel.len = 0;
     }
@@ -135,12 +137,17 @@ static sl_rc finish_event(const struct cut_parser *p, struct event *e, struct sl
         struct cut_reference *side = &e->sides[e->file_count == 1 ? side_of_only_file(e) : i];
         side->path = cut_first_of(side->path, e->files[i]);
     }
+    /* An outgoing clip without a name continues the previous event. */
+    if (e->transition && e->lines == 2 && from->name.len + from->path.len == 0 &&
+        is_same(from->reel, e->previous_reel))
+        from->reel.len = 0;
     for (const struct cut_reference *side = from; side <= to; side++) {
         if (!cut_is_generator_reel(side->reel) ||
             cut_has_media_extension(cut_first_of(side->path, side->name)))
             SL_TRY(cut_report(p, *side, err));
     }
-    *e = (struct event){ .sides = { { .sound = to->sound }, { .sound = to->sound } } };
+    *e = (struct event){ .previous_reel = cut_first_of(to->reel, from->reel),
+                         .sides = { { .sound = to->sound }, { .sound = to->sound } } };
     return SL_OK;
 }
 
@@ -160,6 +167,7 @@ static sl_rc add_event_line(const struct cut_parser *p, struct event *e,
     struct cut_reference *side = &e->sides[continues ? TO : FROM];
     e->number = line->number;
     e->lines++;
+    e->transition = line->transition;
     side->reel = line->reel;
     side->sound = e->sides[TO].sound = line->sound;
     return SL_OK;

@@ -4,13 +4,61 @@
  * entries of playlists refer to it. One playlist is the bin; the others are tracks.
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cut/xml_tree.h"
 
+/* Kdenlive copies a producer to change its speed. The copy may know only the proxy clip, and the
+ * "kdenlive:id" of the bin clip that knows the original. */
+struct originals {
+    struct original {
+        const char *id;
+        struct sl_view path;
+    } * at; /* sorted */
+    size_t count, capacity;
+};
+
 static struct sl_view property(const struct cut_tree *t, uint32_t e, const char *name)
 {
     return cut_first_of(cut_text(t, cut_child_with(t, e, "name", name)), cut_attribute(t, e, name));
+}
+
+static int compare_originals(const void *a, const void *b)
+{
+    return strcmp(((const struct original *)a)->id, ((const struct original *)b)->id);
+}
+
+static struct original own_original(const struct cut_tree *t, uint32_t e)
+{
+    const bool no_proxy = sl_view_is(property(t, e, "kdenlive:proxy"), "-");
+
+    return (struct original){ (const char *)property(t, e, "kdenlive:id").at,
+                              no_proxy ? sl_view_of("") : property(t, e, "kdenlive:originalurl") };
+}
+
+static sl_rc index_originals(const struct cut_tree *t, struct originals *all, struct sl_err *err)
+{
+    for (uint32_t e = CUT_ROOT; e < t->count; e++) {
+        const struct original one = own_original(t, e);
+        if (one.id[0] == '\0' || one.path.len == 0)
+            continue;
+        SL_TRY(sl_grow((void **)&all->at, all->count, &all->capacity, sizeof one, err));
+        all->at[all->count++] = one;
+    }
+    if (all->count > 0)
+        qsort(all->at, all->count, sizeof *all->at, compare_originals);
+    return SL_OK;
+}
+
+static struct sl_view kdenlive_original(const struct cut_tree *t, const struct originals *all,
+                                        uint32_t e)
+{
+    const struct original own = own_original(t, e), *found = NULL;
+
+    if (own.path.len == 0 && all->count > 0)
+        found = bsearch(&own, all->at, all->count, sizeof own, compare_originals);
+    return found != NULL ? found->path : own.path;
 }
 
 static bool is_generator(struct sl_view service)
@@ -38,16 +86,15 @@ static struct sl_view plain_resource(struct sl_view resource, struct sl_view ser
     return cut_has_media_extension(file) ? file : resource;
 }
 
-static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *t, uint32_t e,
-                             struct sl_err *err)
+static sl_rc report_producer(const struct cut_parser *p, const struct cut_tree *t,
+                             const struct originals *originals, uint32_t e, struct sl_err *err)
 {
     const struct sl_view service = property(t, e, "mlt_service"),
                          root = cut_attribute(t, CUT_ROOT, "root");
     struct sl_view path = property(t, e, "shotcut:resource"); /* the original of a proxy clip */
     char joined[2 * CUT_VALUE_MAX + 2];
 
-    if (!sl_view_is(property(t, e, "kdenlive:proxy"), "-"))
-        path = cut_first_of(path, property(t, e, "kdenlive:originalurl"));
+    path = cut_first_of(path, kdenlive_original(t, originals, e));
     path = cut_first_of(path, property(t, e, "warp_resource"));
     path = plain_resource(cut_first_of(path, property(t, e, "resource")), service);
     /* A generator with a media file is the placeholder for a clip that was offline. */
@@ -84,7 +131,8 @@ static uint32_t find_producer(const struct cut_tree *t, struct sl_view id)
     return chain != 0 ? chain : cut_find_id(t, "producer", id);
 }
 
-static sl_rc report_mlt(const struct cut_parser *p, struct cut_tree *t, struct sl_err *err)
+static sl_rc report_used(const struct cut_parser *p, struct cut_tree *t,
+                         const struct originals *originals, struct sl_err *err)
 {
     bool timeline = false;
 
@@ -101,9 +149,20 @@ static sl_rc report_mlt(const struct cut_parser *p, struct cut_tree *t, struct s
                        marked = find_producer(t, cut_attribute(t, e, "id"));
         const bool in_track = parent != CUT_ROOT && !is_bin(t, parent);
         if (!timeline || in_track || (marked != 0 && t->elements[marked].visited))
-            SL_TRY(report_producer(p, t, e, err));
+            SL_TRY(report_producer(p, t, originals, e, err));
     }
     return SL_OK;
+}
+
+static sl_rc report_mlt(const struct cut_parser *p, struct cut_tree *t, struct sl_err *err)
+{
+    struct originals originals = { 0 };
+    sl_rc rc = index_originals(t, &originals, err);
+
+    if (rc == SL_OK)
+        rc = report_used(p, t, &originals, err);
+    free(originals.at);
+    return rc;
 }
 
 static const char *const ATTRIBUTES[] = { "id",       "name",        "producer", "root",
