@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * For the fuzz targets: parses any bytes, and aborts if a promise of cut.h is broken.
+ * For the fuzz targets: parses any bytes, and aborts if a promise of cut/cut.h is broken.
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses OpenTimelineIO with Jansson. A first pass limits the depth, replaces the NaN and Infinity
- * that OpenTimelineIO writes but JSON forbids, and drops times and effects, which would take most of
- * the memory.
+ * that OpenTimelineIO writes but JSON forbids, and drops times and effects, which would take most
+ * of the memory.
  */
 #include <stdio.h>
 #include <string.h>

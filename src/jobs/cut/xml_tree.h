@@ -41,7 +41,8 @@ uint32_t cut_child_with(const struct cut_tree *t, uint32_t e, const char *attrib
                         const char *value);
 struct sl_view cut_text(const struct cut_tree *t, uint32_t e);
 struct sl_view cut_attribute(const struct cut_tree *t, uint32_t e, const char *name);
-/* Finds an element by its name and an id that cut_text() or cut_attribute() returned. The one with the most content is the definition. */
+/* Finds an element by its name and an id that cut_text() or cut_attribute() returned.
+ * The one with the most content is the definition. */
 uint32_t cut_find_id(const struct cut_tree *t, const char *name, struct sl_view id);
 /* Returns true only the first time, and never for element 0. */
 bool cut_visit(struct cut_tree *t, uint32_t e);
