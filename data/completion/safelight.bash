@@ -32,6 +32,8 @@ _safelight() {
     done
     if [ "$previous" = --progress ]; then
         mapfile -t COMPREPLY < <(compgen -W "bar json none" -- "$word")
+    elif [ "$verb $previous" = "report --day" ]; then
+        mapfile -t COMPREPLY < <(compgen -W "today yesterday" -- "$word")
     elif [ "$verb" = help ] || { [ -z "$verb" ] && [[ $word != -* ]]; }; then
         mapfile -t COMPREPLY < <(compgen -W "$(_safelight_verbs "$program")" -- "$word")
     elif [[ $word == -* ]]; then

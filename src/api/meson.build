@@ -33,6 +33,8 @@ sources = files(
   'passphrase_advice.c',
   'person_restore.c',
   'report.c',
+  'report_day.c',
+  'report_set.c',
   'restore.c',
   'same_card.c',
   'scrub.c',

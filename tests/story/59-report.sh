@@ -88,6 +88,14 @@ copies() {
         abroad report A001 --report-pictures >with.html && is "$(pictures with.html)" "$both"
 }
 that "report__has_them_only_where_asked" copies
+set_of_rolls() {
+    mkdir set && on_set offload two --to sound --roll P001 --proxies &&
+        abroad report camera sound --out set && no_picture set &&
+        python3 "$SL_SOURCE/tests/report/read_set.py" set/rolls.json \
+            "(totals['rolls'], totals['proxy_rolls'], totals['files']) == (3, 1, 7)" &&
+        abroad report camera --report-pictures >with.html && is "$(pictures with.html)" "$both"
+}
+that "report_of_a_set__has_them_only_where_asked_and_counts_no_proxy_clips" set_of_rolls
 no_force() { # hand-over has no such option
     "$SAFELIGHT" --home ed person new --name Ed --out ed.card --no-passphrase &&
         echo precious >taken &&

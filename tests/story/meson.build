@@ -38,6 +38,7 @@ foreach story, suites : {
   '59-camera-proxies': ['long'],
   '59-proxies': ['long'],
   '59-report': ['long'],
+  '59-report-day': ['long'],
   '59-small-copies': ['long'],
   '59-bad-line': ['long'],
   '59-look': ['root'],

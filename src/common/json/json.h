@@ -37,8 +37,8 @@ SL_OWNED(json)
 bool sl_json_has(const struct sl_json *object, const char *key);
 
 /* Get a field of exactly the given type. If it is missing or has another type, they return
- * SL_E_BROKEN with the field's name and leave *ret unchanged. A string contains no NUL, and its
- * length counts none. A number must be an integer in [least, most], written without a fraction or
+ * SL_E_BROKEN with the field's name and leave *ret unchanged. A string ends with its only NUL,
+ * which its length does not count. A number must be an integer in [least, most], written without a fraction or
  * exponent. */
 sl_rc sl_json_get_text(const struct sl_json *object, const char *key, struct sl_view *ret,
                        struct sl_err *err);
@@ -46,6 +46,8 @@ sl_rc sl_json_get_int(const struct sl_json *object, const char *key, int64_t lea
                       int64_t *ret, struct sl_err *err);
 sl_rc sl_json_get_bool(const struct sl_json *object, const char *key, bool *ret,
                        struct sl_err *err);
+sl_rc sl_json_get_object(const struct sl_json *object, const char *key, const struct sl_json **ret,
+                         struct sl_err *err);
 /* Gets exactly `count` bytes from a string of lower-case hex. */
 sl_rc sl_json_get_hex(const struct sl_json *object, const char *key, uint8_t *ret, size_t count,
                       struct sl_err *err);
@@ -61,6 +63,10 @@ sl_rc sl_json_get_array(const struct sl_json *object, const char *key, size_t co
 size_t sl_json_count(const struct sl_json *array);
 sl_rc sl_json_item_int(const struct sl_json *array, size_t index, int64_t least, int64_t most,
                        const char *what, int64_t *ret, struct sl_err *err);
+sl_rc sl_json_item_text(const struct sl_json *array, size_t index, const char *what,
+                        struct sl_view *ret, struct sl_err *err);
+sl_rc sl_json_item_object(const struct sl_json *array, size_t index, const char *what,
+                          const struct sl_json **ret, struct sl_err *err);
 sl_rc sl_json_item_hex(const struct sl_json *array, size_t index, const char *what, uint8_t *ret,
                        size_t count, struct sl_err *err);
 sl_rc sl_json_item_array(const struct sl_json *array, size_t index, size_t count_max,

@@ -148,6 +148,16 @@ sl_rc sl_json_get_bool(const struct sl_json *object, const char *key, bool *ret,
     return SL_OK;
 }
 
+sl_rc sl_json_get_object(const struct sl_json *object, const char *key, const struct sl_json **ret,
+                         struct sl_err *err)
+{
+    const json_t *value = NULL;
+
+    SL_TRY(field(object, key, JSON_OBJECT, &value, err));
+    *ret = (const struct sl_json *)value;
+    return SL_OK;
+}
+
 sl_rc sl_json_get_hex(const struct sl_json *object, const char *key, uint8_t *ret, size_t count,
                       struct sl_err *err)
 {
@@ -220,6 +230,26 @@ sl_rc sl_json_item_int(const struct sl_json *array, size_t index, int64_t least,
 
     SL_TRY(item(array, index, JSON_INTEGER, what, &value, err));
     return whole_number(value, least, most, what, ret, err);
+}
+
+sl_rc sl_json_item_text(const struct sl_json *array, size_t index, const char *what,
+                        struct sl_view *ret, struct sl_err *err)
+{
+    const json_t *value = NULL;
+
+    SL_TRY(item(array, index, JSON_STRING, what, &value, err));
+    *ret = (struct sl_view){ (const uint8_t *)json_string_value(value), json_string_length(value) };
+    return SL_OK;
+}
+
+sl_rc sl_json_item_object(const struct sl_json *array, size_t index, const char *what,
+                          const struct sl_json **ret, struct sl_err *err)
+{
+    const json_t *value = NULL;
+
+    SL_TRY(item(array, index, JSON_OBJECT, what, &value, err));
+    *ret = (const struct sl_json *)value;
+    return SL_OK;
 }
 
 sl_rc sl_json_item_hex(const struct sl_json *array, size_t index, const char *what, uint8_t *ret,

@@ -15,6 +15,7 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "report/internal.h"
+#include "report/stored.h"
 
 #define MARK     REPORT_CSV_MARK
 #define COLUMNS  "name,name64,type,bytes,mtime"
@@ -33,11 +34,28 @@ static void put_quoted(struct report_pen *p, const char *before, struct sl_view 
     report_put(p, "\"");
 }
 
+/* The table of a set has the roll in a last column. That text is not in the first column, so a ';'
+ * in it is escaped. */
+static void end_row(struct report_pen *p, const char *roll)
+{
+    if (roll != NULL) {
+        report_put(p, strspn(roll, "=+-@ ") > 0 ? ",\" " : ",\"");
+        for (struct sl_view rest = sl_view_of(roll); rest.len > 0 && p->rc == SL_OK;) {
+            const struct sl_view piece = sl_view_until(&rest, ';');
+            p->rc = sl_csv_put(p->out, piece, SL_CSV_NAME, p->err);
+            report_put(p, piece.at[piece.len] == ';' ? "\\x3b" : "");
+        }
+        report_put(p, "\"");
+    }
+    report_put(p, LINE);
+}
+
 /* ---- rows that say something of the roll ---- */
 
 struct table {
     struct report_pen *p;
-    size_t further; /* columns behind those that every table has */
+    size_t further;   /* columns behind those that every table has */
+    const char *roll; /* for end_row() */
 };
 
 static void put_row(const struct table *t, const char *type, const char *text,
@@ -52,7 +70,7 @@ static void put_row(const struct table *t, const char *type, const char *text,
     report_put(t->p, ",,");
     for (size_t i = 0; i < t->further; i++)
         report_put(t->p, ",");
-    report_put(t->p, LINE);
+    end_row(t->p, t->roll);
 }
 
 static void put_text(const struct table *t, const char *type, const char *text)
@@ -85,16 +103,18 @@ static struct report_when iso_time(int64_t seconds, uint32_t ns)
     return when;
 }
 
-static void put_head(struct report_pen *p, const struct sl_report_facts *f)
+static void put_columns(struct report_pen *p, const char *const *hashes, size_t count)
 {
-    const struct table t = { p, f->hash_count + sizeof NO_CLIP - 1 };
-
     report_put(p, MARK COLUMNS);
-    for (size_t i = 0; i < f->hash_count; i++) {
+    for (size_t i = 0; i < count; i++) {
         report_put(p, ",");
-        report_put(p, f->hashes[i]);
+        report_put(p, hashes[i]);
     }
-    report_put(p, OF_CLIPS LINE);
+    report_put(p, OF_CLIPS);
+}
+
+static void put_facts(struct table t, const struct sl_report_facts *f)
+{
     put_text(&t, "locker", f->locker);
     put_text(&t, "roll", f->roll);
     put_text(&t, "begun", iso_time(f->begun_s, 0).text);
@@ -114,6 +134,13 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     if (f->from != NULL)
         put_row(&t, "from", f->from, SL_CSV_NAME);
     put_text(&t, "version", f->version);
+}
+
+static void put_head(struct report_pen *p, const struct sl_report_facts *f)
+{
+    put_columns(p, f->hashes, f->hash_count);
+    report_put(p, LINE);
+    put_facts((struct table){ p, f->hash_count + sizeof NO_CLIP - 1, NULL }, f);
 }
 
 /* ---- the card ---- */
@@ -182,7 +209,7 @@ static void put_item(struct report_pen *p, struct report_place *at, const struct
         put_clip(p, i->clip);
     else
         report_put(p, NO_CLIP);
-    report_put(p, LINE);
+    end_row(p, at->roll);
 }
 
 static void put_end(struct report_pen *p, struct report_place *at)
@@ -214,10 +241,8 @@ static size_t count_further(struct sl_view head)
     return count;
 }
 
-static void put_verdict(struct report_pen *p, struct sl_view head,
-                        const struct sl_report_verdict *said)
+static void put_verdict_rows(struct table t, const struct sl_report_verdict *said)
 {
-    const struct table t = { p, count_further(head) };
     const struct sl_verdict *v = said->verdict;
 
     if (v->number[0] != '\0')
@@ -235,6 +260,75 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
     put_count(&t, "far", v->far);
 }
 
+static void put_verdict(struct report_pen *p, struct sl_view head,
+                        const struct sl_report_verdict *said)
+{
+    put_verdict_rows((struct table){ p, count_further(head), NULL }, said);
+}
+
 const struct report_form report_csv = {
     "csv", put_head, put_item, put_end, verdict_at, put_verdict
 };
+
+/* ---- a set of rolls ---- */
+
+static struct table set_table(struct report_pen *p, const char *roll)
+{
+    return (struct table){ p, REPORT_HASHES + sizeof NO_CLIP - 1, roll };
+}
+
+static void put_set_head(struct report_pen *p, const struct sl_report_heading *h,
+                         const struct sl_report_totals *totals)
+{
+    const struct table t = set_table(p, "");
+
+    put_columns(p, report_hashes, REPORT_HASHES);
+    report_put(p, ",roll" LINE);
+    put_text(&t, "day", h->day);
+    put_text(&t, "time_zone", h->zone);
+    put_text(&t, "selection", h->selection);
+    put_text(&t, "complete", h->complete ? "true" : "false");
+    if (h->warning[0] != '\0')
+        put_text(&t, "warning", h->warning);
+    put_count(&t, "total_rolls", totals->rolls);
+    put_count(&t, "total_unread_rolls", totals->unread_rolls);
+    put_count(&t, "total_unsafe_rolls", totals->unsafe_rolls);
+    put_count(&t, "total_proxy_rolls", totals->proxy_rolls);
+    put_count(&t, "total_clips", totals->clips);
+    put_count(&t, "total_files", totals->files);
+    put_count(&t, "total_bytes", totals->bytes);
+    put_count(&t, "total_repeated_files", totals->repeated_files);
+    put_count(&t, "total_repeated_bytes", totals->repeated_bytes);
+}
+
+static void begin_roll(struct report_pen *p, const struct report_section *s)
+{
+    const struct sl_report_roll *roll = &s->member->roll;
+    const struct table t = set_table(p, roll->path);
+
+    put_text(&t, "path", roll->path);
+    put_text(&t, "verdict_line", s->line);
+    if (roll->stored_s != 0)
+        put_text(&t, "stored", iso_time(roll->stored_s, 0).text);
+    if (roll->proxies)
+        put_text(&t, "proxies", "true");
+    if (roll->problem != NULL) {
+        put_text(&t, "problem", roll->problem);
+        put_text(&t, "why", roll->why);
+    }
+    if (s->member->said != NULL)
+        put_verdict_rows(t, s->member->said);
+}
+
+static void put_roll_facts(struct report_pen *p, const struct report_section *s)
+{
+    put_facts(set_table(p, s->member->roll.path), s->facts);
+}
+
+static void end_roll(struct report_pen *p, struct report_place *at, const struct report_section *)
+{
+    put_end(p, at);
+}
+
+const struct report_set_form report_set_csv = { &report_csv,    put_set_head, begin_roll,
+                                                put_roll_facts, end_roll,     "" };

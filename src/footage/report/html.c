@@ -22,18 +22,20 @@
 
 /* ---- the head ---- */
 
-static void put_style(struct report_pen *p)
+void report_html_style(struct report_pen *p, const char *more)
 {
+    const struct sl_view style[] = { sl_view_of(report_style), sl_view_of(more) };
     uint8_t hash[SL_SHA256_BYTES];
     char text[SL_BASE64_PADDED(SL_SHA256_BYTES) + 1] = { 0 };
 
-    sl_sha256_of(sl_view_of(report_style), hash);
+    sl_sha256_of_pieces(style, 2, hash);
     (void)sl_base64_write_padded((struct sl_view){ hash, sizeof hash }, text);
     report_put(p, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
                   "base-uri 'none'; form-action 'none'; img-src data:; style-src 'sha256-");
     report_put(p, text);
     report_put(p, "'\">\n<meta name=\"viewport\" content=\"width=device-width\">\n<style>");
     report_put(p, report_style);
+    report_put(p, more);
     report_put(p, "</style>\n");
 }
 
@@ -43,7 +45,7 @@ static void put_sum(struct report_pen *p, const char *number, const char *what)
     report_html_between(p, "", what, "</li>\n");
 }
 
-static void put_count(struct report_pen *p, uint64_t count, const char *what)
+void report_html_count(struct report_pen *p, uint64_t count, const char *what)
 {
     char text[24];
 
@@ -55,9 +57,9 @@ static void put_sums(struct report_pen *p, const struct sl_report_facts *f)
 {
     report_put(p, "<ul class=\"sums\">\n");
     if (f->clips > 0)
-        put_count(p, f->clips, N_("clip", "clips", f->clips));
-    put_count(p, f->files, N_("file", "files", f->files));
-    put_count(p, f->folders, N_("folder", "folders", f->folders));
+        report_html_count(p, f->clips, N_("clip", "clips", f->clips));
+    report_html_count(p, f->files, N_("file", "files", f->files));
+    report_html_count(p, f->folders, N_("folder", "folders", f->folders));
     put_sum(p, sl_amount_of(f->bytes).text, _("in all"));
     report_put(p, "</ul>\n");
 }
@@ -108,6 +110,13 @@ static void put_remarks(struct report_pen *p, const struct sl_report_facts *f)
     report_put(p, "</ul>\n</section>\n");
 }
 
+void report_html_facts(struct report_pen *p, const struct sl_report_facts *f)
+{
+    put_sums(p, f);
+    put_facts(p, f);
+    put_remarks(p, f);
+}
+
 static void put_columns(struct report_pen *p, const struct report_place *at)
 {
     report_html_clips_end(p, at);
@@ -126,14 +135,12 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     report_html_between(p, "", _("ltr"), "\">\n<head>\n<meta charset=\"utf-8\">\n<title>");
     report_html_between(p, "", f->locker, "/");
     report_html_between(p, "", f->roll, "</title>\n");
-    put_style(p);
+    report_html_style(p, "");
     report_html_between(p, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">",
                         _("Offload report"), "</p>\n");
     report_html_between(p, "<h1><bdi>", f->roll, "</bdi></h1>\n");
     report_html_between(p, "<p class=\"card\"><bdi>", f->card, "</bdi></p>\n</header>\n" PLACE);
-    put_sums(p, f);
-    put_facts(p, f);
-    put_remarks(p, f);
+    report_html_facts(p, f);
 }
 
 /* ---- the card ---- */
@@ -229,7 +236,7 @@ static void put_item(struct report_pen *p, struct report_place *at, const struct
         begin_folder(p, at, i->path, report_when(i->mtime_s).text);
 }
 
-static void put_end(struct report_pen *p, struct report_place *at)
+void report_html_files_end(struct report_pen *p, struct report_place *at)
 {
     if (at->items == 0)
         put_columns(p, at);
@@ -243,7 +250,13 @@ static void put_end(struct report_pen *p, struct report_place *at)
     report_html_between(p, "<p>",
                         _("This list says what was read from the card. Only the result of the "
                           "offload (its verdict) says whether the card may be formatted."),
-                        "</p>\n</footer>\n</main>\n</body>\n</html>\n");
+                        "</p>\n</footer>\n");
+}
+
+static void put_end(struct report_pen *p, struct report_place *at)
+{
+    report_html_files_end(p, at);
+    report_put(p, REPORT_HTML_END);
 }
 
 /* ---- the verdict ---- */

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "report/report.h"
+#include "report/set.h"
 
 /* An output writer. After the first failure it writes nothing more, and `rc` holds the error. */
 struct report_pen {
@@ -33,6 +34,7 @@ struct sl_view report_sentence(struct report_pen *p, const char *text);
 struct report_place {
     const char *const *hashes;
     size_t hash_count;
+    const char *roll;     /* its path in the report of a set; otherwise NULL */
     uint64_t items;       /* items written so far */
     struct sl_buf folder; /* the folder whose files are being listed */
     uint64_t clips;       /* clips written so far */
@@ -81,3 +83,34 @@ void report_html_name(struct report_pen *p, struct report_place *at, struct sl_v
  * report_html_folder() writes it to the page. */
 struct sl_view report_folder_of(struct sl_view path);
 void report_html_folder(struct report_pen *p, struct report_place *at, struct sl_view path);
+
+/* The parts of a roll's page that the page of a set has too. `more` is added to the style sheet. */
+#define REPORT_HTML_END "</main>\n</body>\n</html>\n"
+void report_html_style(struct report_pen *p, const char *more);
+void report_html_count(struct report_pen *p, uint64_t count, const char *what);
+void report_html_facts(struct report_pen *p, const struct sl_report_facts *f);
+void report_html_files_end(struct report_pen *p, struct report_place *at);
+
+/* ---- a set of rolls ---- */
+
+struct report_section { /* one roll */
+    const struct sl_report_member *member;
+    const struct sl_report_facts *facts; /* NULL if its files are not listed */
+    const char *line;                    /* its verdict in one line, with the conditions */
+    uint64_t index;
+};
+
+struct report_set_form {
+    const struct report_form *single; /* writes the items */
+    void (*head)(struct report_pen *p, const struct sl_report_heading *h,
+                 const struct sl_report_totals *t);
+    void (*begin_roll)(struct report_pen *p, const struct report_section *s);
+    void (*facts)(struct report_pen *p, const struct report_section *s);
+    void (*end_roll)(struct report_pen *p, struct report_place *at, const struct report_section *s);
+    const char *ending;
+};
+
+extern const struct report_set_form report_set_html, report_set_csv, report_set_json;
+
+void report_html_overview_row(struct report_pen *p, const struct report_section *s);
+void report_html_overview_end(struct report_pen *p);

@@ -178,3 +178,85 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
 
 const struct report_form report_json = { "json",  put_head,   put_item,
                                          put_end, verdict_at, put_verdict };
+
+/* ---- a set of rolls ---- */
+
+static void put_set_head(struct report_pen *p, const struct sl_report_heading *h,
+                         const struct sl_report_totals *t)
+{
+    struct sl_json_pen j = sl_json_to(p->out, p->err);
+
+    sl_json_object(&j, NULL);
+    sl_json_word(&j, "day", h->day);
+    sl_json_word(&j, "time_zone", h->zone);
+    put_said(&j, "selection", h->selection);
+    sl_json_bool(&j, "complete", h->complete);
+    if (h->warning[0] != '\0')
+        put_said(&j, "warning", h->warning);
+    sl_json_object(&j, "totals");
+    sl_json_u64(&j, "rolls", t->rolls);
+    sl_json_u64(&j, "unread_rolls", t->unread_rolls);
+    sl_json_u64(&j, "unsafe_rolls", t->unsafe_rolls);
+    sl_json_u64(&j, "proxy_rolls", t->proxy_rolls);
+    sl_json_u64(&j, "clips", t->clips);
+    sl_json_u64(&j, "files", t->files);
+    sl_json_u64(&j, "bytes", t->bytes);
+    sl_json_u64(&j, "repeated_files", t->repeated_files);
+    sl_json_u64(&j, "repeated_bytes", t->repeated_bytes);
+    sl_json_end(&j);
+    sl_json_array(&j, "rolls");
+    sl_json_end(&j);
+    sl_json_end(&j);
+    p->rc = sl_json_finish(&j);
+    reopen(p, "]}\n");
+}
+
+static void begin_roll(struct report_pen *p, const struct report_section *s)
+{
+    const struct sl_report_roll *roll = &s->member->roll;
+
+    report_put(p, s->index > 0 ? ",\n" : "\n");
+    if (p->rc != SL_OK)
+        return;
+    struct sl_json_pen j = sl_json_to(p->out, p->err);
+    sl_json_object(&j, NULL);
+    put_said(&j, "path", roll->path);
+    put_said(&j, "verdict_line", s->line);
+    sl_json_i64(&j, "stored", roll->stored_s);
+    sl_json_bool(&j, "proxies", roll->proxies);
+    if (roll->problem != NULL) {
+        sl_json_word(&j, "problem", roll->problem);
+        put_said(&j, "why", roll->why);
+    }
+    if (roll->verdict != NULL) {
+        sl_json_bool(&j, "kept", roll->verdict->kept);
+        sl_json_u64(&j, "said_disks", roll->verdict->said_disks);
+        sl_json_bool(&j, "pulled_card", roll->unplugged.card);
+    }
+    sl_json_end(&j);
+    p->rc = sl_json_finish(&j);
+    reopen(p, "}\n");
+    if (s->member->said == NULL)
+        return;
+    report_put(p, ",");
+    if (p->rc == SL_OK)
+        put_verdict(p, (struct sl_view){ 0 }, s->member->said);
+    reopen(p, ",\n");
+}
+
+static void put_roll_facts(struct report_pen *p, const struct report_section *s)
+{
+    const size_t brace = p->out->len;
+
+    put_head(p, s->facts);
+    if (p->rc == SL_OK) /* the fields continue the object that begin_roll() opened */
+        p->out->at[brace] = ',';
+}
+
+static void end_roll(struct report_pen *p, struct report_place *, const struct report_section *s)
+{
+    report_put(p, s->facts != NULL ? "\n]}" : "}");
+}
+
+const struct report_set_form report_set_json = { &report_json,   put_set_head, begin_roll,
+                                                 put_roll_facts, end_roll,     "\n]}\n" };

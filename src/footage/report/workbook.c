@@ -83,6 +83,7 @@ static const struct column KNOWN[] = {
     { "name", TEXT, 52 },   { "bytes", AMOUNT, 17 }, { "mtime", TEXT, 31 },
     { "sha256", TEXT, 20 }, { "xxh128", TEXT, 20 },  { "duration_ms", DURATION, 13 },
     { "width", PLAIN, 7 },  { "height", PLAIN, 7 },  { "name64", TEXT, 9 },
+    { "roll", TEXT, 24 },
 };
 static const struct column OTHER = { NULL, TEXT, 12 };
 

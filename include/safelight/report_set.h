@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: one report for a day, or for any set of rolls. safelight.h does not include this
+ * file.
+ */
+#ifndef SAFELIGHT_REPORT_SET_H
+#define SAFELIGHT_REPORT_SET_H
+
+#include <safelight.h>
+
+struct sl_report_roll { /* valid during the callback */
+    /* "camera/A001". In a locked locker: the name that `check` shows, or the user's argument */
+    const char *path;
+    int64_t stored_s; /* when its first part was stored, by its writer's clock; 0: unknown */
+    bool proxies;     /* it holds proxy clips, and so has no list of files */
+    /* NULL, or why its contents are absent: "locked", "incomplete", "revoked" or "unreadable" */
+    const char *problem;
+    const char *why;                  /* the problem as a sentence */
+    const struct sl_verdict *verdict; /* NULL: it has none, so do not format its card */
+    struct sl_unplugged unplugged;    /* belongs to `verdict` */
+};
+
+struct sl_report_totals {
+    uint64_t rolls, unread_rolls, unsafe_rolls, proxy_rolls;
+    uint64_t clips, files, bytes;            /* of the rolls whose files are listed */
+    uint64_t repeated_files, repeated_bytes; /* the part that an earlier roll lists too */
+};
+
+struct sl_report_rolls {
+    struct sl_report_get get; /* `roll` is ignored */
+    const char *const *names; /* rolls, lockers and patterns; none: every roll */
+    size_t name_count;
+    const char *day; /* "2027-01-31", "today" or "yesterday", in local time; NULL: any day */
+    void (*each)(void *who, const struct sl_report_roll *roll); /* may be NULL */
+    void *who;
+};
+
+struct sl_report_rolls_got {
+    struct sl_report_got got; /* has a verdict only if `single` */
+    bool single;              /* one roll was named: the result is that of sl_report_fetch() */
+    bool written;             /* the report of a set was written, perhaps despite a failure */
+    char day[16], zone[16];   /* "2027-01-31" or ""; "UTC+03:30" */
+    struct sl_report_totals totals;
+};
+
+/* Writes one report for the selected rolls. SL_E_MISSING: a name or the day matches no roll, and
+ * nothing is written; or, with the reason code "report-partial", the report was written and says
+ * what it lacks. */
+sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
+                            struct sl_report_rolls_got *ret, struct sl_err *err);
+
+#endif
