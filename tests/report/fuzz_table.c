@@ -5,6 +5,7 @@
  */
 #include <stdlib.h>
 
+#include "base/os.h"
 #include "crypto/secret.h"
 #include "fuzz/fuzz.h"
 #include "report/set.h"
@@ -27,7 +28,7 @@ static void add_to_set(struct sl_view stored)
     struct sl_pager pager = { 0 };
     struct sl_report_set *set = NULL;
 
-    if (sl_crypto_start(NULL) != SL_OK ||
+    if (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||
         sl_report_set_new(&pager, wanted, true, &set, NULL) != SL_OK ||
         sl_report_set_put(set, SL_REPORT_JSON, stored, NULL) != SL_OK ||
         sl_report_set_put(set, SL_REPORT_HTML, stored, NULL) != SL_OK)

@@ -78,8 +78,8 @@ lacks() { # PROBLEMS HOME ARGUMENT...
 }
 editor() {
     "$SAFELIGHT" --home ed person new --name Ed --out ed.card --no-passphrase &&
-        abroad invite ed.card --as ed --locker camera --out ed.invitation &&
-        "$SAFELIGHT" --home ed person accept ed.invitation
+        abroad invite ed.card --grant camera --out ed.invite &&
+        "$SAFELIGHT" --home ed person accept ed.invite --yes
 }
 that "the_story__has_an_editor_for_one_locker" editor
 that "locked_roll__is_named" lacks locked ed --day today
@@ -95,7 +95,8 @@ that "... and not safe" holds "totals['unsafe_rolls'] == 1"
 mv away-1 keepers/1 && mv away-2 keepers/2
 
 that "the_story__has_a_kit" abroad kit camera --out cam.kit --name cam --new-no-passphrase
-that "kit__cannot_report" nothing_written 5 thief --day today --kit cam.kit
+that "kit__cannot_report" nothing_written 2 thief --day today --kit cam.kit
+that "home_on_set__cannot_report" nothing_written 5 on-set --day today
 abroad kit revoke cam >.said 2>&1
 "$SAFELIGHT" --home "$work/thief" offload two --kit cam.kit --to camera --roll X001 >.said 2>&1
 that "revoked_roll__is_named" lacks revoked abroad --day today
