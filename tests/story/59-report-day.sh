@@ -38,6 +38,7 @@ that "day__has_both_lockers_and_both_offloads" holds "report['day'] == '$today' 
     set(rolls) == {'camera/A001', 'camera/A001~2', 'camera/B;+1', 'sound/A001'}"
 that "totals__say_what_is_repeated" holds "[totals[k] for k in
     ('files', 'bytes', 'repeated_files', 'repeated_bytes', 'unsafe_rolls')] == [6, 22, 1, 5, 0]"
+that "clips__count_on_an_unrecognised_card" holds "totals['clips'] == 4"
 that "each_roll__has_its_condition" holds "all('if 3 disks' in r['verdict_line']
     for r in rolls.values())"
 abroad report 'camera/B;+1' --kind json >single.json 2>.said

@@ -95,7 +95,7 @@ void report_html_overview_row(struct report_pen *p, const struct report_section 
     report_html_between(p, "\"><bdi>", roll->path, "</bdi></a>");
     report_html_between(p, "<p class=\"in\">", s->member->time, "</p></td><td>");
     if (s->facts != NULL) {
-        report_number(p, s->facts->clips);
+        report_number(p, s->clips);
         report_put(p, "</td><td>");
         report_number(p, s->facts->files);
         report_html_between(p, "</td><td><bdi>", sl_amount_of(s->facts->bytes).text, "</bdi>");
@@ -121,7 +121,8 @@ static void begin_roll(struct report_pen *p, const struct report_section *s)
     report_number(p, s->index + 1);
     report_html_between(p, "\">\n<h2><bdi>", s->member->roll.path, "</bdi></h2>\n");
     if (s->facts != NULL)
-        report_html_between(p, "<p class=\"card\"><bdi>", s->facts->card, "</bdi></p>\n");
+        report_html_between(p, "<p class=\"card\">Type of card: <bdi>", s->facts->card,
+                            "</bdi></p>\n");
     put_omission(p, &s->member->roll);
     if (s->member->said != NULL)
         report_html.verdict(p, (struct sl_view){ 0 }, s->member->said);

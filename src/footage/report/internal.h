@@ -97,7 +97,7 @@ struct report_section { /* one roll */
     const struct sl_report_member *member;
     const struct sl_report_facts *facts; /* NULL if its files are not listed */
     const char *line;                    /* its verdict in one line, with the conditions */
-    uint64_t index;
+    uint64_t index, clips;
 };
 
 struct report_set_form {

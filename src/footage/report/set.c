@@ -101,8 +101,8 @@ static sl_rc picture_of_item(struct sl_report_set *s, struct sl_view *ret, struc
     return report_stored_picture(&s->stored, ret, err);
 }
 
-/* Reads the whole stored report before any of it is written, and notes its files. */
-static sl_rc validate(struct sl_report_set *s, struct sl_err *err)
+/* Reads the whole stored report before any of it is written, and counts its files and clips. */
+static sl_rc validate(struct sl_report_set *s, uint64_t *clips, struct sl_err *err)
 {
     const struct sl_report_item *i = &s->stored.item;
     struct sl_view jpeg;
@@ -113,6 +113,7 @@ static sl_rc validate(struct sl_report_set *s, struct sl_err *err)
         if (end)
             return SL_OK;
         SL_TRY(picture_of_item(s, &jpeg, err));
+        *clips += i->clip != NULL;
         if (i->folder || i->hashes[0] == NULL)
             continue;
         const struct sl_view pieces[] = { sl_view_of(i->hashes[0]),
@@ -198,9 +199,11 @@ static sl_rc add_roll(struct sl_report_set *s, const struct sl_report_member *m,
     struct report_pen p = { &s->text, err, SL_OK };
 
     if (m->roll.problem == NULL && !m->roll.proxies) {
-        SL_TRY(validate(s, err));
+        SL_TRY(validate(s, &section.clips, err));
         section.facts = &s->stored.facts;
-        s->totals.clips += section.facts->clips;
+        if (section.facts->clips > 0) /* 0 for an unrecognised type of card */
+            section.clips = section.facts->clips;
+        s->totals.clips += section.clips;
         s->totals.files += section.facts->files;
         s->totals.bytes += section.facts->bytes;
     }
