@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fuzz target: any bytes as a report on its way out of the vault, in two pieces: as the table that
- * becomes a workbook, and as the page that loses its pictures. Also as the stored report of a roll in a set.
+ * becomes a workbook, and as the page that loses its pictures. Also as the stored report of a roll
+ * in a set.
  */
 #include <stdlib.h>
 

@@ -18,7 +18,8 @@ printf 123 >sound/T01.WAV
 report() { # CODE HOME ARGUMENT...: into a new folder out/
     code=$1 home=$2
     shift 2
-    rm -rf out && mkdir out && leaves "$code" "$SAFELIGHT" --home "$work/$home" report --out out "$@"
+    rm -rf out && mkdir out &&
+        leaves "$code" "$SAFELIGHT" --home "$work/$home" report --out out "$@"
 }
 holds() { # EXPRESSION about the report in out/, whose four formats must agree
     python3 "$SL_SOURCE/tests/report/read_set.py" out/*.json "$1"
