@@ -45,6 +45,10 @@ struct sl_restore_in {
     bool card_only;
     /* A verdict depends on the result, so no pack is pieced together (SHARD-12). */
     bool whole_shards_only;
+    /* Optional: called for each file that was restored or found intact. One thread at a time calls
+     * it, and never while another reads `paths`. */
+    void (*file_done)(void *who, uint32_t path_group, struct sl_view path);
+    void *who;
 };
 
 /* Adds to *ret the requested bytes that are not yet at the destination, judging by name and length.

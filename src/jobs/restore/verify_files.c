@@ -54,6 +54,8 @@ void sl_restore_count(struct restore *r, const struct plan_line *l, bool kept)
         r->ret->made_files++;
         return;
     }
+    if (r->in->file_done != NULL)
+        r->in->file_done(r->in->who, r->in->path_group, sl_plan_path(r->plan, l));
     r->ret->files++;
     r->ret->bytes += m->replaces ? 0 : l->size; /* the card's was counted where it was left out */
     r->ret->kept_files += kept ? 1 : 0;

@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'camera_names.c',
+  'card_hints.c',
+  'clip_choice.c',
+  'clip_index.c',
+  'clip_lookup.c',
   'clip_name.c',
   'clip_search.c',
   'complete_roll.c',
+  'cut_references.c',
   'find_by_name.c',
   'name_scanner.c',
   'proxies.c',
@@ -11,5 +16,6 @@ sources = files(
   'restore_setup.c',
   'selection.c',
   'selection_totals.c',
-  'used_in_edit.c',
+  'used_in.c',
+  'used_in_outcome.c',
 )

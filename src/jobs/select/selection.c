@@ -157,7 +157,7 @@ static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
         SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     w->ret->in_folders = true;
-    return rolls > 0 ? SL_OK
+    return rolls > 0 || w->job->used_in_count > 0 ? SL_OK
                      : sl_fail(err, SL_E_MISSING,
                                w->ret->proxies
                                    ? _("this locker has no proxy clips")
@@ -444,7 +444,7 @@ static sl_rc want_all(struct wanting *w, struct sl_err *err)
         SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     w->ret->in_folders = true;
-    return w->j->roll_count > 0
+    return w->j->roll_count > 0 || w->job->used_in_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING, _("there is no roll that this key folder can read"));
 }
@@ -528,7 +528,7 @@ static sl_rc read_journal(struct sl *sl, struct sl_vault_open *o, const struct s
         return SL_OK;
     ret->proxies = ret->in_folders = true;
     SL_TRY(sl_proxies_merge(ret->journal, &ret->proxy_rolls, err));
-    return ret->journal->roll_count + ret->journal->revoked_count > 0
+    return ret->journal->roll_count + ret->journal->revoked_count > 0 || job->used_in_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING,
                          _("there are no proxy clips that this key folder can read\n"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The selection for a restore: the user's arguments, resolved to rolls and to paths in them.
- * selection.c resolves the arguments, used_in_edit.c reduces the selection to the clips that an
+ * selection.c resolves the arguments, used_in.c reduces the selection to the clips that an
  * edit uses, and selection_totals.c computes its size.
  */
 #pragma once
@@ -10,6 +10,7 @@
 
 struct sl_wanted_path { /* details of one selected path */
     bool file;          /* a file of `bytes` bytes; false: a folder, or unknown */
+    uint32_t clip;      /* with --used-in: its clip's index in the report, plus 1 */
     /* sum: prefix of the hash, if the file may also be in a second offload of its card; otherwise
      * 0 */
     uint64_t bytes, sum;
@@ -33,7 +34,6 @@ struct sl_wanted {
     /* by journal index: the roll's position in `rolls`, plus 1; valid until sl_wanted_settle() */
     struct sl_table places;
     bool in_folders;  /* each roll gets its own folder, even if there is only one */
-    char coming[400]; /* clips of an edit whose originals are not uploaded yet, or "" */
     bool proxies;     /* the journal has its proxy rolls under the names of their originals */
     struct sl_roster proxy_rolls;             /* see sl_proxies_merge() */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
@@ -69,8 +69,3 @@ struct sl_wanted_one { /* the selected part of one roll, as input for restore/; 
 };
 sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
                     size_t index, struct sl_wanted_one *ret, struct sl_err *err);
-
-/* Reduce the selection to the clips that the job's edit files name. SL_E_MISSING: they name
- * none. */
-sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,
-                 struct sl_wanted *w, struct sl_err *err);

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "cli/cmd.h"
+#include "cli/print_cut.h"
 #include "cli/question.h"
 
 const char *sl_cli_restore_page(void)
@@ -113,6 +114,7 @@ static sl_rc ask_which(void *who, const char *asked, const char *whole, bool *ta
 
 sl_rc sl_cli_restore(struct sl_cli *c, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(cut_report) report = { 0 };
     struct sl_restored restored = { 0 };
     struct sl_restore job = { 0 };
     const struct sl_cli_option own[] = {
@@ -135,9 +137,11 @@ sl_rc sl_cli_restore(struct sl_cli *c, struct sl_err *err)
     job.dest = words[count - 1];
     job.whole = sl_cli_can_ask(&c->out) ? ask_which : NULL;
     job.who = c;
-    sl_rc rc = sl_restore_tree(c->sl, &job, &restored, err);
+    sl_rc rc = sl_restore_cut(c->sl, &job, &restored, &report, err);
     sl_cli_bar_off(&c->out);
-    if (rc == SL_OK || rc == SL_E_BROKEN || restored.keeper_count > 0)
+    if (report.file_count > 0 && rc != SL_E_CANCELLED)
+        sl_cli_print_cut(&c->out, sl_cli_pen(&c->out, "restore"), &report, !job.dry_run);
+    if (rc == SL_OK || rc == SL_E_BROKEN || report.file_count > 0 || restored.keeper_count > 0)
         show(c, &job, &restored);
     return rc;
 }

@@ -84,6 +84,7 @@ sources = files(
   'output.c',
   'output_stderr.c',
   'person_trustee.c',
+  'print_cut.c',
   'progress_bar.c',
   'progress_panel.c',
   'question.c',

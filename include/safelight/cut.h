@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: restores the clips that a cut uses, and reports a result for each of them. Include
+ * this header in addition to safelight.h. docs/editor/cuts.md explains the results.
+ */
+#ifndef SAFELIGHT_CUT_H
+#define SAFELIGHT_CUT_H
+
+#include <safelight.h>
+
+enum sl_used_kind { SL_USED_VIDEO, SL_USED_SOUND, SL_USED_STILL, SL_USED_OTHER };
+enum sl_used_result { SL_USED_RESTORED, SL_USED_AMBIGUOUS, SL_USED_MISSING };
+enum sl_used_reason {
+    SL_USED_CERTAIN,
+    /* ambiguous: all candidates are restored */
+    SL_USED_SEVERAL,    /* several stored clips fit */
+    SL_USED_SHARED,     /* the cut has this name in several places, and one stored clip fits all */
+    SL_USED_WHOLE_ROLL, /* the cut names only a roll */
+    SL_USED_SIMILAR,    /* its name, folder and reel do not all fit */
+    /* missing */
+    SL_USED_NOT_STORED,
+    SL_USED_OTHER_CARD,   /* only another card has a clip with this name */
+    SL_USED_NO_ORIGINAL,  /* only its proxy clip, sound, thumbnail or sidecar is stored */
+    SL_USED_NOT_UPLOADED, /* its proxy clip has arrived, and the roll of its original has not */
+    SL_USED_FAILED,       /* it is stored, but not all of its files were restored */
+};
+
+struct sl_used_clip { /* a stored clip that was selected */
+    char *path;       /* of its first main file: "camera/A001/CLIP/C0001.MP4" */
+    uint64_t files, restored_files;
+};
+struct sl_used_media { /* one piece of media that a cut references */
+    char *name;        /* its file name, or else its clip name, or else its reel */
+    char *path, *reel; /* as the cut gives them, or "" */
+    enum sl_used_kind kind;
+    enum sl_used_result result;
+    enum sl_used_reason reason;
+    bool scanned;  /* found only by searching the text for names */
+    size_t *clips; /* indices into the report's `clips` */
+    size_t clip_count;
+};
+struct sl_used_file {
+    const char *path;    /* points into the job's `used_in` */
+    const char *format;  /* "edl", "fcp7", "fcpxml", "otio", "mlt"; NULL: it was only scanned */
+    uint64_t references; /* including repeats; 0: the file yields nothing */
+};
+struct sl_cut_report { /* empty if the cuts could not be read; names are not escaped */
+    struct sl_used_file *files;
+    struct sl_used_media *media;
+    struct sl_used_clip *clips;
+    size_t file_count, media_count, clip_count;
+};
+void sl_cut_report_clear(struct sl_cut_report *report);
+
+/* Like sl_restore_tree(), and fills *report if the job has `used_in`. The caller clears *report,
+ * even after a failure. SL_E_MISSING: video is missing, or a cut yields nothing; the rest was
+ * restored. */
+sl_rc sl_restore_cut(struct sl *sl, const struct sl_restore *job, struct sl_restored *ret,
+                     struct sl_cut_report *report, struct sl_err *err);
+
+#endif

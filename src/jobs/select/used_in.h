@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `--used-in`: reduces a selection to the clips that cuts use. A command calls sl_used_in() and
+ * sl_wanted_settle(), delivers the selected files, and ends with sl_used_in_outcome().
+ */
+#pragma once
+
+#include <safelight/cut.h>
+
+#include "select/selection.h"
+
+/* Reads the job's cuts, and reduces the settled selection *w, possibly to no roll at all. Missing
+ * clips are not a failure here. *report starts zeroed, and the caller clears it. */
+sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,
+                 struct sl_wanted *w, struct sl_cut_report *report, struct sl_err *err);
+
+/* The `file_done` of a restore of that selection: counts a file in its clip. */
+struct sl_used_progress {
+    const struct sl_wanted *wanted;
+    struct sl_cut_report *report;
+};
+void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path);
+
+/* Returns the command's result, given the result `delivered` of delivering the files. If that is a
+ * failure, it is returned unchanged, and media with uncounted files becomes missing. Otherwise:
+ *   - SL_E_MISSING: video is missing, or a cut yields nothing.
+ *   - SL_E_BROKEN: the only missing video is not uploaded yet.
+ *   - SL_OK: also for an empty report. */
+sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct sl_err *err);

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Completes the report of `--used-in` with what was really delivered, and decides the exit code.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "base/message.h"
+#include "select/used_in.h"
+
+void sl_cut_report_clear(struct sl_cut_report *report)
+{
+    for (size_t i = 0; i < report->media_count; i++) {
+        free(report->media[i].name);
+        free(report->media[i].path);
+        free(report->media[i].reel);
+        free(report->media[i].clips);
+    }
+    for (size_t i = 0; i < report->clip_count; i++)
+        free(report->clips[i].path);
+    free(report->files);
+    free(report->media);
+    free(report->clips);
+    *report = (struct sl_cut_report){ 0 };
+}
+
+void sl_used_in_count_file(void *progress, uint32_t path_group, struct sl_view path)
+{
+    const struct sl_used_progress *p = progress;
+    const struct sl_roster *paths = &p->wanted->paths;
+    struct sl_wanted_path is;
+
+    for (size_t row = sl_roster_seek(paths, path_group, path);
+         sl_roster_is(paths, row, path_group, path); row++)
+        if (sl_roster_note(paths, row, &is) && is.clip > 0)
+            p->report->clips[is.clip - 1].restored_files++;
+}
+
+static void mark_failed(struct sl_cut_report *report)
+{
+    for (size_t i = 0; i < report->media_count; i++) {
+        struct sl_used_media *m = &report->media[i];
+        for (size_t k = 0; k < m->clip_count; k++) {
+            const struct sl_used_clip *clip = &report->clips[m->clips[k]];
+            if (clip->restored_files < clip->files) {
+                m->result = SL_USED_MISSING;
+                m->reason = SL_USED_FAILED;
+            }
+        }
+    }
+}
+
+struct tally {
+    size_t count;
+    const char *first;
+};
+
+/* An error has room for one name. The report has them all. */
+static const char *summarise(struct tally t, char *text, size_t size)
+{
+    if (t.count > 1)
+        (void)snprintf(text, size, _("%s and %zu more"), sl_show(t.first).text, t.count - 1);
+    else
+        (void)snprintf(text, size, "%s", sl_show(t.first).text);
+    return text;
+}
+
+sl_rc sl_used_in_outcome(struct sl_cut_report *report, sl_rc delivered, struct sl_err *err)
+{
+    struct tally missing = { 0 }, waiting = { 0 };
+    char text[sizeof err->text];
+
+    if (delivered != SL_OK) {
+        mark_failed(report);
+        return delivered;
+    }
+    for (size_t i = 0; i < report->media_count; i++) {
+        const struct sl_used_media *m = &report->media[i];
+        struct tally *t = m->reason == SL_USED_NOT_UPLOADED ? &waiting : &missing;
+        if (m->result == SL_USED_MISSING && m->kind == SL_USED_VIDEO && t->count++ == 0)
+            t->first = m->name;
+    }
+    if (missing.count > 0) {
+        missing.count += waiting.count;
+        return SL_FAIL_AS("clips-missing", err, SL_E_MISSING,
+                          _("video of the cut is missing: %s\n"
+                            "  check for renamed clips, and send the list to the production team"),
+                          summarise(missing, text, sizeof text));
+    }
+    for (size_t i = 0; i < report->file_count; i++)
+        if (report->files[i].references == 0)
+            return SL_FAIL_AS(
+                "cut-no-clips", err, SL_E_MISSING,
+                _("'%s' does not name any clip in these rolls\n"
+                  "  save the video edit as XML or EDL, and give that file to --used-in"),
+                sl_show(report->files[i].path).text);
+    if (waiting.count == 0)
+        return SL_OK;
+    return SL_FAIL_AS(
+        "not-uploaded", err, SL_E_BROKEN,
+        _("not uploaded yet: the originals of %s\n"
+          "  work with the proxy clips for now, and run the same command again later"),
+        summarise(waiting, text, sizeof text));
+}
