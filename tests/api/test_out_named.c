@@ -3,13 +3,16 @@
  * What comes back by another word than its path: several paths, patterns, the bare name of a clip,
  * and the clips that a cut names. Two rolls have clips of one name, as cameras write them.
  */
+#include <safelight/cut.h>
+
 #include "api/insider.h"
 #include "fake/aside.h"
 #include "restore/restore.h"
 
 #define REEL "_230101_R1AB"
 
-static struct world w; /* one for all; only the last cases change it */
+static struct world w;   /* one for all; only the last cases change it */
+static size_t ambiguous; /* media of the last cut */
 
 static void make_scene(void)
 {
@@ -55,7 +58,12 @@ static sl_rc bring(const char *words, const struct sl_view *cut, struct sl_resto
     }
     out_drop(&w, "back");
     struct sl *sl = world_start(&w, NULL);
-    return world_finish(&w, sl, sl_restore_tree(sl, &job, r, &w.err));
+    SL_AUTO_CLEAR(cut_report) report = { 0 };
+    const sl_rc rc = sl_restore_cut(sl, &job, r, &report, &w.err);
+    ambiguous = 0;
+    for (size_t i = 0; i < report.media_count; i++)
+        ambiguous += report.media[i].result == SL_USED_AMBIGUOUS ? 1 : 0;
+    return world_finish(&w, sl, rc);
 }
 
 /* Exactly these came, each as it is on its card. */
@@ -200,10 +208,11 @@ static void used_in__says_what_no_roll_has(void)
                          none = TEXT("<video><clip>C0077.MP4</clip></video>");
     struct sl_restored r = { 0 };
 
-    CHECK_EQ(bring("", &cut, &r), SL_OK);
-    CHECK(world_said(&w, "the edit uses clips that are in none of these rolls: C0077.MP4\n"));
+    CHECK_EQ(bring("", &cut, &r), SL_E_MISSING);
+    CHECK(came("the rest", FILES({ "A001/PRIVATE/CLIP/C0002.MP4", ONE "C0002.MP4" })));
+    CHECK(world_said(&w, "video of the cut is missing: C0077.MP4\n"));
     CHECK_EQ(bring("", &none, &r), SL_E_MISSING);
-    CHECK(world_said(&w, "does not name any clip in these rolls"));
+    CHECK(world_said(&w, "video of the cut is missing: C0077.MP4\n"));
     CHECK(!world_is_there(&w, "back"));
     CHECK_EQ(bring("camera/A002", &cut, &r), SL_E_MISSING);
 }
@@ -218,11 +227,10 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
 
     CHECK_EQ(bring("camera", &both, &r), SL_OK);
     CHECK(came("both are named", files));
-    CHECK(strstr(w.heard, "the video edit does not say") == NULL);
+    CHECK_EQ(ambiguous, 0);
     CHECK_EQ(bring("camera", &either, &r), SL_OK);
     CHECK(came("one is meant", files));
-    CHECK(world_said(
-        &w, "a clip named 'c0001' is in 2 rolls; the video edit does not say which one it uses"));
+    CHECK_EQ(ambiguous, 1);
 }
 
 /* A path that is not found because its page is lost must not look like one that nobody wanted. */
@@ -303,7 +311,7 @@ static void restore__brings_a_clip_once_of_a_card_offloaded_twice(void)
     CHECK(world_same_bytes(world_path(&w, "back/A001~2/PRIVATE/CLIP/C0002.MP4"),
                            world_path(&w, ONE "C0002.MP4")));
     CHECK_EQ(world_count(&w, "back", NULL), 1);
-    CHECK(strstr(w.heard, "the video edit does not say") == NULL);
+    CHECK_EQ(ambiguous, 0);
 }
 
 int main(void)

@@ -193,7 +193,7 @@ static void note_cuts(struct sl_clip_match *m, const struct sl_reference *ref)
     m->repeated = false;
     for (size_t i = 0; i < m->count; i++) {
         struct sl_candidate *c = &m->candidates[i];
-        if (c->rank == 0 && !c->file.in_proxy_roll)
+        if (c->rank == 0 && !c->file.in_proxy_roll && ref->source != SL_FROM_PARSER)
             continue;
         if ((ref->cuts & ~c->file.named_by) == 0) {
             m->repeated = true;

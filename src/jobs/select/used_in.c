@@ -150,7 +150,8 @@ static bool adds_nothing(struct selector *s)
     for (size_t i = 0; i < m->count; i++)
         new_files |= m->candidates[i].lead > 0 && m->candidates[i].file.clip == 0;
     if (ref->source == SL_FROM_EXTRA_SCAN)
-        return !new_files || (m->repeated && !(m->placed && m->reason == SL_USED_CERTAIN));
+        return !new_files || (m->repeated &&
+                              !(ref->path[0] != '\0' && m->placed && m->reason == SL_USED_CERTAIN));
     if (ref->source == SL_FROM_SCAN)
         return m->repeated;
     if (new_files || s->report->media_count == 0 || strchr(ref->path, '.') == NULL)

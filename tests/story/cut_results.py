@@ -1,0 +1,197 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every clip of a cut is restored, or named as missing. Prints TAP.
+
+usage: cut_results.py SAFELIGHT [SEED]
+"""
+import json
+import os
+import pathlib
+import random
+import shutil
+import subprocess
+import sys
+import tempfile
+import traceback
+import unicodedata
+
+from cut_files import WRITERS, event, fcp7, fcpxml
+
+PROGRAM = os.path.abspath(sys.argv[1])
+SEED = int(sys.argv[2]) if len(sys.argv) > 2 else 1
+OUT = pathlib.Path("out")
+ROLLS = {
+    "A001": ["CLIP/C0001.MP4", "CLIP/C0002.MP4", "CLIP/C0003.THM", "CLIP/C0004.WAV",
+             "CLIP/Proxy/C0005.MP4", "THMBNL/C0006.JPG"],
+    "A002": ["DCIM/C0002.MP4"],
+    "red": ["R001_C001_0101AB_001.R3D", "R001_C001_0101AB_002.R3D", "R001_C002_0101AB_001.R3D"],
+}
+
+
+def run(*arguments: str) -> subprocess.CompletedProcess:
+    return subprocess.run([PROGRAM, "--home", "home", *arguments], capture_output=True,
+                          encoding="utf-8", env={**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": ""},
+                          stdin=subprocess.DEVNULL, check=False)
+
+
+def put(path: str, text: str) -> None:
+    pathlib.Path(path).parent.mkdir(parents=True, exist_ok=True)
+    pathlib.Path(path).write_text(text, "utf-8")
+
+
+def offload(locker: str, roll: str, files: list[str]) -> None:
+    """Each file contains its own path."""
+    for file in files:
+        put(f"cards/{roll}/{file}", f"{roll}/{file}")
+    done = run("offload", f"cards/{roll}", "--to", locker, "--roll", roll)
+    assert done.returncode in (0, 7), done.stderr
+
+
+def restore(cut: str, *options: str, locker: str = "camera") -> dict:
+    shutil.rmtree(OUT, ignore_errors=True)
+    put("cut", cut)
+    done = run("restore", locker, "out", "--json", "--used-in", "cut", *options)
+    answer = json.loads(done.stdout)
+    assert answer["exit"] == done.returncode
+    return {**answer, "stderr": done.stderr}
+
+
+def restored() -> set[str]:
+    return {path.read_text("utf-8") for path in OUT.rglob("*") if path.is_file()}
+
+
+def expect(cut: str, code: int, reasons: list[str], files: int, *options: str) -> None:
+    answer = restore(cut, *options)
+    found = answer["exit"], [one["reason_kind"] for one in answer["media"]], len(restored())
+    assert found == (code, reasons, files), (cut, found)
+
+
+def random_clip(rng: random.Random, camera: int, roll: str, n: int) -> tuple[list[str], list[str]]:
+    """The files that must be restored, the main one first, and those that must not."""
+    parts = range(1, rng.randint(2, 4))
+    red = f"{roll}_C{n:03}_0101AB"
+    return [
+        ([f"PRIVATE/M4ROOT/CLIP/C{n:04}.MP4"], [f"PRIVATE/M4ROOT/SUB/C{n:04}S03.MP4"]),
+        ([f"DCIM/100GOPRO/GX{part:02}{n:04}.MP4" for part in parts],
+         [f"DCIM/100GOPRO/GL01{n:04}.LRV"]),
+        ([f"CONTENTS/VIDEO/{n:04}AB.MXF", f"CONTENTS/CLIP/{n:04}AB.XML",
+          *(f"CONTENTS/AUDIO/{n:04}AB{part - 1:02}.MXF" for part in parts)], []),
+        ([f"{red}.RDC/{red}_{part:03}.R3D" for part in parts], []),
+        ([f"shot{n}/shot{n}_{part:06}.dpx" for part in parts], []),
+        ([f"{rng.choice(['été & nuit', 'خانه'])} {n}.mov"], []),
+        ([f"T{n:03}.WAV"], []),
+    ][camera]
+
+
+def random_cuts_lose_no_clip() -> None:
+    rng = random.Random(SEED)
+    clips: dict[str, set[str]] = {}  # by the path in the cut; empty if it is not stored
+    for roll in "K001", "K002", "L001", "M001":
+        files = []
+        for camera in rng.sample(range(7), 5):
+            for n in range(1, 5):
+                own, proxies = random_clip(rng, camera, roll, n)
+                stored = roll != "M001" and rng.random() < 0.8
+                files += own + proxies if stored else []
+                path = f"/cut/{roll}/{rng.choice([own[0], *proxies])}"
+                path = path.replace("000001.dpx", "[000001-000003].dpx")
+                path = unicodedata.normalize(rng.choice(["NFC", "NFD"]), path)
+                if stored or not path.endswith(".WAV"):
+                    clips[path] = {f"{roll}/{file}" for file in own if stored}
+        if files:
+            offload("random", roll, files)
+    clips["/cut/music/song.WAV"] = set()
+    for name, write in list(WRITERS.items()) * 6:
+        paths = rng.choices(list(clips), k=rng.choice([2, 10, 60]))
+        answer = restore(write(paths), locker="random")
+        assert answer["cuts"][0]["format"] == name
+        found = sorted((one["name"], one["result"]) for one in answer["media"])
+        wanted = sorted((path.split("/")[-1], "restored" if clips[path] else "missing")
+                        for path in set(paths))
+        assert found == wanted, (name, set(found) ^ set(wanted), len(found), len(wanted))
+        assert restored() == set().union(*(clips[path] for path in paths)), name
+        lacks_video = any(not clips[path] and not path.endswith(".WAV") for path in paths)
+        assert answer["exit"] == (3 if lacks_video else 0)
+
+
+def two_cards_with_one_name_lose_nothing() -> None:
+    expect(fcp7(["/x/A001/C0001.MP4", "/x/B001/C0001.MP4"]), 3, ["", "other-card"], 1)
+    expect(fcp7(["/monday/C0001.MP4", "/tuesday/C0001.MP4"]), 0, ["shared", "shared"], 1)
+    expect(fcp7(["/x/A001/C0002.MP4", "/x/later/C0002.MP4"]), 0, ["", "several"], 2)
+    expect(fcp7(["/x/DCIM/C0002.MP4"]), 0, ["several"], 2)
+
+
+def reels_alone_are_resolved() -> None:
+    expect(event(1, "R001C001") + event(2, "Z009"), 3, ["", "not-stored"], 2)
+    expect(event(1, "R001_C00"), 0, ["several"], 3)
+    expect(event(1, "A001"), 0, ["whole-roll"], 2)
+    expect(event(1, "R001_C00", "R001_C009_0101AB"), 3, ["not-stored"], 0)
+
+
+def a_sidecar_is_not_the_video() -> None:
+    for extension in ".MP4", "":
+        answer = restore("".join(event(n, "AX", f"C000{n}{extension}") for n in range(3, 7)))
+        reasons = [one["reason_kind"] for one in answer["media"]]
+        assert (answer["exit"], reasons) == (3, ["no-original"] * 4), answer["media"]
+
+
+def a_file_that_fails_is_missing() -> None:
+    expect(fcp7(["/A001/C0001.MP4", "/A001/C0002.MP4"]), 0, ["", ""], 2)
+    put("out/A001/CLIP/C0002.MP4", "another file")
+    answer = json.loads(run("restore", "camera", "out", "--used-in", "cut", "--json").stdout)
+    assert answer["exit"] != 0
+    assert [one["result"] for one in answer["media"]] == ["restored", "missing"]
+
+
+def the_list_is_complete_in_every_mode() -> None:
+    cut = fcp7(["/x/C0001.MP4", "/x/C0005.MP4"])
+    expect(cut, 3, ["", "no-original"], 0, "--dry-run")
+    expect(cut, 3, ["not-stored", ""], 1, "--proxies")
+    for options in [], ["--proxies"]:
+        assert len(restore(cut, *options, locker="empty")["media"]) == 2
+    expect(fcp7(["/C0001.MP4", "/logo.png", "/song.wav"]), 0, ["", "not-stored", "not-stored"], 1)
+    paths = [f"/{'long/' * 70}X{n:04}.MOV" for n in range(300)]
+    expect(fcp7(paths), 3, ["not-stored"] * 300, 0)
+    assert set(paths) <= set(run("restore", "camera", "out", "--used-in", "cut").stdout.split())
+
+
+def each_cut_file_is_accounted_for() -> None:
+    put("cut.fcpxmld/Info.fcpxml", fcpxml(["/A002/C0002.MP4"]))
+    put("letter", "Dear Ana")
+    answer = restore("use C0001.MP4", "--used-in", "letter", "--used-in", "cut.fcpxmld")
+    assert [(one["format"], one["references"]) for one in answer["cuts"]] == [
+        ("text", 1), ("text", 0), ("fcpxml", 1)]
+    assert answer["error_kind"] == "cut-no-clips" and len(restored()) == 2
+    assert answer["stderr"].count("can miss clips") == 2
+    os.truncate("letter", 1 << 30)
+    assert restore("C0001.MP4", "--used-in", "letter")["error_kind"] == "cut-too-large"
+
+
+def main() -> int:
+    cases = [random_cuts_lose_no_clip, two_cards_with_one_name_lose_nothing,
+             reels_alone_are_resolved, a_sidecar_is_not_the_video, a_file_that_fails_is_missing,
+             the_list_is_complete_in_every_mode, each_cut_file_is_accounted_for]
+    failed = 0
+    print(f"1..{len(cases)}\n# seed {SEED}")
+    with tempfile.TemporaryDirectory() as top:
+        os.chdir(top)
+        for keeper in "ab":
+            os.mkdir(keeper)
+        run("init", "night", "--no-passphrase", "--need=1", "--locker=camera", "--locker=random",
+            "--locker=empty", *(f"--keeper={k}={top}/{k},device={k}" for k in "ab")
+            ).check_returncode()
+        for roll, files in ROLLS.items():
+            offload("camera", roll, files)
+        for number, case in enumerate(cases, 1):
+            try:
+                case()
+                print(f"ok {number} - {case.__name__}")
+            except (AssertionError, KeyError):
+                failed = 1
+                traceback.print_exc()
+                print(f"not ok {number} - {case.__name__}")
+    return failed
+
+
+if __name__ == "__main__":
+    sys.exit(main())
