@@ -87,7 +87,7 @@ async function saveProxies(key) {
     const answer = await run("try-proxies", {}, key);
     if (answer.exit === 3)
         return question("no-proxies", (done) => [heading(_("This film has no proxy clips")),
-            big(_("Open a roll to save its originals.")), itSaid([answer.error]), back(done)]);
+            big(_("Open a roll to save its originals.")), back(done)]);
     if (!answer.bytes)
         return trouble(() => _("It was not saved"), answer);
     return saveOrder({ job: "restore-proxies", paths: {}, title: () => _("the proxy clips"),
