@@ -47,6 +47,11 @@ struct sl_hand_over {
     bool revoked;    /* as in struct sl_restore */
     bool one_thread; /* as in struct sl_restore */
     uint64_t most;   /* maximum bytes in one tar; 0: SL_PAGE_CLIP_MAX */
+    /* As in struct sl_restore: paths, clip names or patterns in place of `what`; and cuts. */
+    const char *const *words;
+    size_t word_count;
+    const char *const *used_in;
+    size_t used_in_count;
 };
 struct sl_handed_over {
     struct sl_person_shown to;
@@ -54,7 +59,8 @@ struct sl_handed_over {
     bool page_opens;              /* no more than SL_PAGE_CLIP_MAX */
     struct sl_restored restored;  /* the keepers' results, and the elapsed time */
     uint64_t files;
-    unsigned tars; /* for a folder or roll, the number of output files (see below); otherwise 0 */
+    unsigned tars; /* for an archive, the number of output files (see below); otherwise 0 */
+    bool written; /* the output is complete (or planned, in a dry run), even if a cut lacks clips */
 };
 /* Output larger than SL_PAGE_CLIP_MAX is split into several tars, at file boundaries. They are
  * named, starting from number 0, "a001.age", "a001-2.age", "a001-3.age". Output to a pipe is not
@@ -64,10 +70,14 @@ void sl_handed_name(const char *out, unsigned number, char *ret, size_t room);
 
 /* Restore a clip, folder or roll and encrypt it to one person, without writing plaintext to any
  * disk. `out` gets its final name only after every byte is verified to be the card's. SL_E_USAGE:
- * `what` is more than one roll, a file in the folder is too large, or `to` is not a contact file.
+ * `what` is a whole locker, a file in the folder is too large, or `to` is not a contact file.
  * SL_E_RETRY: an unreachable keeper may have the missing data. Other failures are those of
  * sl_restore_tree(). */
 sl_rc sl_hand_over_clip(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
                         struct sl_err *err);
+/* The same, and fills *report and fails as sl_restore_cut() in safelight/cut.h does. */
+struct sl_cut_report;
+sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
+                       struct sl_cut_report *report, struct sl_err *err);
 
 #endif

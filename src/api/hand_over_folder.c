@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hands over a roll or folder as a tar archive in an age file, which safelight.html can decrypt
+ * Hands over several files as a tar archive in an age file, which safelight.html can decrypt
  * without Linux. A browser's memory is limited, so larger output is split between clips into
  * several independent archives. No output file gets its final name until all are complete.
  */
@@ -12,7 +12,6 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "format/tar.h"
-#include "home/scratch.h"
 #include "select/proxies.h"
 
 #define HEAD_BYTES_MAX 16384u
@@ -23,20 +22,26 @@ struct item { /* of the list; its path stands in the names */
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t bytes;
-    size_t volume;
+    size_t volume, roll; /* `roll` is its place in the selection */
 };
 
 struct folder {
     struct sl_giving *h;
-    char top[SL_ALIAS_MAX + 16]; /* the roll's folder in the tar */
-    bool whole, copies;          /* all of the roll; it has small copies */
-    struct sl_buf path, head;    /* of the item at hand */
+    const struct sl_vault_open *open;
+    const struct sl_wanted *wanted;
+    size_t roll; /* the current one, which the next members describe */
+    struct sl_wanted_one one;
+    char top[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT]; /* the roll's folder in the tar */
+    bool whole, copies;                             /* all of the roll; it has small copies */
+    struct sl_buf path, head;                       /* of the item at hand */
     struct sl_paged items, names;
-    struct sl_roster files; /* by their tars */
+    struct sl_roster files; /* see group_of() */
     size_t count;
     uint64_t most;                         /* bytes that a tar may have */
     uint64_t volumes[SL_HANDED_FILES_MAX]; /* bytes of each */
-    size_t file_counts[SL_HANDED_FILES_MAX];
+    struct {
+        size_t first, end;
+    } rolls[SL_HANDED_FILES_MAX];      /* that have files in each */
     size_t volume_count, folders_from; /* no tar before this one has a folder */
 };
 
@@ -52,10 +57,28 @@ static void sl_folder_clear(struct folder *f)
 
 /* ---- what there is ---- */
 
+static sl_rc enter_roll(struct folder *f, size_t roll, struct sl_err *err)
+{
+    if (f->roll == roll)
+        return SL_OK;
+    SL_TRY(sl_wanted_one(f->h->sl, f->open, f->wanted, roll, &f->one, err));
+    f->one.in.one_thread = f->h->job->one_thread;
+    f->roll = roll;
+    f->whole = sl_wanted_at(f->wanted, roll).whole;
+    f->copies = sl_proxies_are(f->one.roll.name);
+    /* Two rolls never share a folder: unpacking would overwrite a file with its namesake. */
+    if (f->wanted->rolls.count == 1)
+        sl_proxies_original(f->one.roll.name, f->top);
+    else
+        memcpy(f->top, f->one.under, sizeof f->top);
+    return SL_OK;
+}
+
 static sl_rc add(void *who, const struct sl_manifest_line *l, struct sl_err *err)
 {
     struct folder *f = who;
     struct item i = { .path_at = f->names.len,
+                      .roll = f->roll,
                       .path_bytes = l->path_bytes,
                       .folder = l->type == SL_MANIFEST_FOLDER,
                       .mode = l->mode,
@@ -71,10 +94,49 @@ static sl_rc add(void *who, const struct sl_manifest_line *l, struct sl_err *err
     return sl_paged_put(&f->items, &i, sizeof i, err);
 }
 
-/* Its path is in f->path then. */
+static sl_rc ignore_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+{
+    (void)who;
+    (void)l;
+    (void)err;
+    return SL_OK;
+}
+
+/* The selection accepts any path in an incomplete roll, and a listing fails only if all are absent. */
+static sl_rc require_each_path(const struct folder *f, struct sl_err *err)
+{
+    const struct sl_roster *paths = &f->wanted->paths;
+    struct sl_restore_in in = f->one.in;
+    const size_t end = sl_roster_seek(paths, in.path_group + 1, sl_view_of(""));
+    char path[SL_ROSTER_NAME_MAX + 1];
+    struct sl_wanted_path is;
+
+    in.paths = NULL;
+    for (size_t row = sl_roster_seek(paths, in.path_group, sl_view_of("")); row < end; row++) {
+        if (!sl_roster_note(paths, row, &is) || is.file)
+            continue;
+        in.path = (struct sl_view){ (const uint8_t *)path, sl_roster_name(paths, row, path) };
+        SL_TRY(sl_restore_walk(&in, ignore_line, NULL, err));
+    }
+    return sl_roster_sound(paths, err);
+}
+
+static sl_rc list_rolls(struct folder *f, struct sl_err *err)
+{
+    for (size_t roll = 0; roll < f->wanted->rolls.count; roll++) {
+        SL_TRY(enter_roll(f, roll, err));
+        if (!f->one.roll.whole && f->one.in.paths != NULL)
+            SL_TRY(require_each_path(f, err));
+        SL_TRY(sl_restore_walk(&f->one.in, add, f, err));
+    }
+    return SL_OK;
+}
+
+/* Also enters the item's roll, and copies its path to f->path. */
 static sl_rc take_item(struct folder *f, size_t number, struct item *ret, struct sl_err *err)
 {
     sl_paged_read(&f->items, number * sizeof *ret, ret, sizeof *ret);
+    SL_TRY(enter_roll(f, ret->roll, err));
     return sl_paged_copy(&f->names, ret->path_at, ret->path_bytes, &f->path, err);
 }
 
@@ -111,6 +173,12 @@ static sl_rc too_large(const struct folder *f, const struct item *i, struct sl_e
                    sl_amount_of(f->most).text);
 }
 
+/* The files of one roll in one tar. Neither number falls from file to file, so the sum is unique. */
+static uint32_t group_of(size_t volume, size_t roll)
+{
+    return (uint32_t)(volume + roll);
+}
+
 static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
 {
     SL_TRY(make_head(f, sl_buf_view(&f->path), i, err));
@@ -131,8 +199,10 @@ static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
         return SL_OK;
     f->h->ret->files++;
     f->h->ret->bytes += i->bytes;
-    f->file_counts[i->volume]++;
-    return sl_roster_add(&f->files, (uint32_t)i->volume, sl_buf_view(&f->path), NULL, err);
+    if (f->rolls[i->volume].end == 0)
+        f->rolls[i->volume].first = i->roll;
+    f->rolls[i->volume].end = i->roll + 1;
+    return sl_roster_add(&f->files, group_of(i->volume, i->roll), sl_buf_view(&f->path), NULL, err);
 }
 
 /* Folders stand behind all files, the inner ones first: what is written into one would change its
@@ -204,23 +274,30 @@ static sl_rc take_bytes(void *who, struct sl_view bytes, struct sl_err *err)
     return t->left == 0 ? put_zeroes(t->f, t->padding, err) : SL_OK;
 }
 
-static sl_rc write_files(struct folder *f, struct sl_restore_in *in, size_t volume,
-                         struct sl_err *err)
+static sl_rc write_files(struct folder *f, size_t volume, struct sl_err *err)
 {
     struct taking t = { .f = f };
     const struct sl_restore_taker taker = { .who = &t, .file = take_file, .put = take_bytes };
 
-    in->paths = &f->files;
-    in->path_group = (uint32_t)volume;
-    in->path_count = f->file_counts[volume];
-    return in->path_count > 0 ? sl_restore_several(in, &taker, &f->h->ret->restored, err) : SL_OK;
+    for (size_t roll = f->rolls[volume].first; roll < f->rolls[volume].end; roll++) {
+        SL_TRY(enter_roll(f, roll, err));
+        struct sl_restore_in in = f->one.in;
+        in.under = NULL;
+        in.paths = &f->files;
+        in.path_group = group_of(volume, roll);
+        in.path_count = sl_roster_seek(&f->files, in.path_group + 1, sl_view_of("")) -
+                        sl_roster_seek(&f->files, in.path_group, sl_view_of(""));
+        SL_TRY(sl_roster_sound(&f->files, err));
+        if (in.path_count > 0)
+            SL_TRY(sl_restore_several(&in, &taker, &f->h->ret->restored, err));
+    }
+    return SL_OK;
 }
 
-static sl_rc write_tar(struct folder *f, struct sl_restore_in *in, size_t volume, uint64_t sealed,
-                       struct sl_err *err)
+static sl_rc write_tar(struct folder *f, size_t volume, uint64_t sealed, struct sl_err *err)
 {
     SL_TRY(sl_giving_begin(f->h, sealed, err));
-    SL_TRY(write_files(f, in, volume, err));
+    SL_TRY(write_files(f, volume, err));
     for (size_t n = volume >= f->folders_from ? f->count : 0; n-- > 0;) {
         struct item i;
         SL_TRY(take_item(f, n, &i, err));
@@ -245,8 +322,7 @@ void sl_handed_name(const char *out, unsigned number, char *ret, size_t room)
         (void)snprintf(ret, room, "%.*s-%u%s", before, out, number + 1, out + before);
 }
 
-static sl_rc write_all(struct folder *f, struct sl_restore_in *in, struct sl_out *outs,
-                       struct sl_err *err)
+static sl_rc write_all(struct folder *f, struct sl_out *outs, struct sl_err *err)
 {
     struct sl_giving *h = f->h;
     uint64_t left = h->ret->sealed_bytes; /* what was written by then is gone from the disk */
@@ -256,14 +332,14 @@ static sl_rc write_all(struct folder *f, struct sl_restore_in *in, struct sl_out
         h->out = i == 0 ? h->out : &outs[i - 1];
         if (i > 0)
             SL_TRY(sl_giving_seal(h, err));
-        SL_TRY(write_tar(f, in, i, left, err));
+        SL_TRY(write_tar(f, i, left, err));
         left -= sealed;
     }
     return SL_OK;
 }
 
 /* The first of them is the caller's. */
-static sl_rc write_volumes(struct folder *f, struct sl_restore_in *in, struct sl_err *err)
+static sl_rc write_volumes(struct folder *f, struct sl_err *err)
 {
     struct sl_giving *h = f->h;
     struct sl_out *first = h->out, *outs = calloc(f->volume_count + 1, sizeof *outs);
@@ -278,7 +354,7 @@ static sl_rc write_volumes(struct folder *f, struct sl_restore_in *in, struct sl
         rc = sl_out_plan(h->sl, name, false, &outs[planned++], err);
     }
     if (rc == SL_OK)
-        rc = write_all(f, in, outs, err);
+        rc = write_all(f, outs, err);
     h->out = first;
     if (rc == SL_OK)
         rc = sl_out_finish(first, err);
@@ -291,24 +367,22 @@ static sl_rc write_volumes(struct folder *f, struct sl_restore_in *in, struct sl
     return rc;
 }
 
-sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct sl_err *err)
+sl_rc sl_hand_over_archive(struct sl_giving *h, const struct sl_vault_open *o,
+                           const struct sl_wanted *w, struct sl_err *err)
 {
-    struct sl_scratch_place scratch;
-    SL_AUTO_CLEAR(pager) pager = { .aside = sl_scratch_aside(&scratch, in->home, in->vault),
-                                   .held_most = in->low_memory ? SL_PAGER_HELD_LOW : 0 };
     AUTO_FOLDER f = { .h = h,
-                      .whole = in->path.len == 0,
-                      .copies = sl_proxies_are(in->roll->name),
+                      .open = o,
+                      .wanted = w,
+                      .roll = SIZE_MAX,
                       .path = sl_buf_upto(SL_PATH_MAX),
                       .head = sl_buf_upto(HEAD_BYTES_MAX),
-                      .items.pager = &pager,
-                      .names.pager = &pager,
-                      .files = sl_roster_new(&pager, 0) };
+                      .items.pager = w->pager,
+                      .names.pager = w->pager,
+                      .files = sl_roster_new(w->pager, 0) };
     const uint64_t most = h->job->most > 0 ? h->job->most : SL_PAGE_CLIP_MAX;
     struct sl_handed_over *ret = h->ret;
 
-    sl_proxies_original(in->roll->name, f.top);
-    SL_TRY(sl_restore_walk(in, add, &f, err));
+    SL_TRY(list_rolls(&f, err));
     f.most = sl_is_std(h->job->out) ? UINT64_MAX : most; /* to a pipe all goes as one */
     SL_TRY(share_out(&f, err));
     ret->tars = (unsigned)f.volume_count;
@@ -317,5 +391,5 @@ sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct 
         h->all += f.volumes[i];
         ret->sealed_bytes += sl_giving_bytes(h, f.volumes[i]);
     }
-    return h->job->dry_run ? SL_OK : write_volumes(&f, in, err);
+    return h->job->dry_run ? SL_OK : write_volumes(&f, err);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The encrypted output of `safelight hand-over`: one clip (hand_over.c), or a roll or folder as tar
+ * The encrypted output of `safelight hand-over`: one file (hand_over.c), or several as tar
  * archives (hand_over_folder.c).
  */
 #pragma once
@@ -10,6 +10,7 @@
 #include "api/command_helpers.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
+#include "select/selection.h"
 
 struct sl_giving {
     struct sl *sl;
@@ -33,6 +34,6 @@ sl_rc sl_giving_put(struct sl_giving *h, struct sl_view bytes, struct sl_err *er
 /* Finish the encryption. The file has no name until sl_out_finish(). */
 sl_rc sl_giving_end(struct sl_giving *h, struct sl_err *err);
 
-/* Encrypt the folder at in->path, or the whole roll. `in` must be fully set up, except for its list
- * of paths. */
-sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct sl_err *err);
+/* Encrypt a settled selection as tar archives, with a folder for each roll. */
+sl_rc sl_hand_over_archive(struct sl_giving *h, const struct sl_vault_open *o,
+                           const struct sl_wanted *w, struct sl_err *err);

@@ -84,7 +84,7 @@ cannot 3 "ls -r camera/A001" "a_clip__that_is_not_there" camera/A001/C0009 --to 
 cannot 2 "--to CONTACT" "nobody__gets_nothing" "camera/A001/$clip"
 cannot 3 "nobody.card" "a_card__that_is_not_there" "camera/A001/$clip" --to nobody.card
 cannot 2 "the recipient's contact file" "a_card__that_is_none" "camera/A001/$clip" --to before
-cannot 2 "unexpected argument" "two_clips__are_one_too_many" "camera/A001/$clip" A001/x --to \
+cannot 3 "no such file" "two_clips__of_which_one_is_not_there" "camera/A001/$clip" A001/x --to \
     reza.card
 mkdir away && mv keepers/1 keepers/2 keepers/3 away
 cannot 6 "try again later" "keepers_that_are_away" "camera/A001/$clip" --to reza.card

@@ -128,5 +128,7 @@ test('story common-options', find_program('common_options.py'), args: [safelight
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story setup-checklist', find_program('setup_checklist.py'), args: [safelight],
   suite: 'main', protocol: 'tap', timeout: 600)
+test('story clip-names', find_program('clip_names.py'), args: [safelight],
+  suite: 'asan', protocol: 'tap', timeout: 600)
 test('story saved-mail', find_program('saved_mail.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600)

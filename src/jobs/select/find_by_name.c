@@ -303,7 +303,7 @@ static sl_rc prepare_term(const struct sl_sought *s, struct term *ret, struct sl
     ret->clip = malloc(sizeof *ret->clip);
     SL_TRY(sl_have(ret->clip, err));
     SL_TRY(sl_clip_search_begin(name, ret->clip, err));
-    if (s->path && !ret->clip->is_sequence)
+    if (s->path && name != s->word && !ret->clip->is_sequence)
         free(SL_TAKE(ret->clip));
     return SL_OK;
 }
