@@ -12,6 +12,9 @@
 
 /* Warn about keepers that were unreachable, lied or lacked data. */
 void sl_restored_tell(struct sl *sl, const struct sl_restored *r);
+/* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
+void sl_restore_tell_replacements(struct sl *sl, const struct sl_restore *job,
+                                  const struct sl_journal *j);
 
 /* Get the head of the MHL chain that was stored with the roll `what` ("camera/A001"). SL_E_MISSING:
  * there is none. */

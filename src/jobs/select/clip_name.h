@@ -69,19 +69,5 @@ bool sl_clip_is_video(const char *ending);
  * left out. Fails only if out of memory. */
 sl_rc sl_clip_fold(const char *text, char *ret, size_t capacity, struct sl_err *err);
 
-struct sl_clip_name {
-    /* lower case, one space between words; without the extension and any frame or part number */
-    char key[SL_MENTION_BYTES];
-    char ending[SL_ENDING_BYTES]; /* the extension without its dot, or "" */
-};
-/* Split a lower-case name, as sl_mentions_read() gives it, into key and extension. */
-void sl_clip_name_of(const char *name, struct sl_clip_name *ret);
 /* Whether this is the extension of a file from a camera or recorder, or of a converted copy. */
 bool sl_clip_is_footage(const char *ending);
-/* Whether the extension or the folder marks a proxy clip written by the camera. */
-bool sl_clip_is_copy(const char *ending, const char *folder);
-
-/* sl_clip_shape() reduces a name to its pattern ("A001C003" becomes "a000a000"), to test whether it
- * looks like the names of clips. */
-#define SL_CLIP_SHAPE 64u
-void sl_clip_shape(const char *key, char ret[SL_CLIP_SHAPE]);

@@ -303,7 +303,8 @@ static sl_rc prepare_term(const struct sl_sought *s, struct term *ret, struct sl
     ret->clip = malloc(sizeof *ret->clip);
     SL_TRY(sl_have(ret->clip, err));
     SL_TRY(sl_clip_search_begin(name, ret->clip, err));
-    if (s->path && name != s->word && !ret->clip->is_sequence)
+    /* After a roll, "C0001" is a clip, but a folder or an extension makes it a path. */
+    if (s->path && strpbrk(s->word, "/.") != NULL && !ret->clip->is_sequence)
         free(SL_TAKE(ret->clip));
     return SL_OK;
 }
