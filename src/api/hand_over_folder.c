@@ -102,7 +102,7 @@ static sl_rc ignore_line(void *who, const struct sl_manifest_line *l, struct sl_
     return SL_OK;
 }
 
-/* The selection accepts any path in an incomplete roll, and a listing fails only if all are absent. */
+/* An incomplete roll accepts any path, and a listing fails only if all are absent. */
 static sl_rc require_each_path(const struct folder *f, struct sl_err *err)
 {
     const struct sl_roster *paths = &f->wanted->paths;
@@ -173,7 +173,7 @@ static sl_rc too_large(const struct folder *f, const struct item *i, struct sl_e
                    sl_amount_of(f->most).text);
 }
 
-/* The files of one roll in one tar. Neither number falls from file to file, so the sum is unique. */
+/* The files of one roll in one tar. Neither number ever decreases, so the sum is unique. */
 static uint32_t group_of(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);

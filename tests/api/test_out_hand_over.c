@@ -403,6 +403,17 @@ static void hand_over__cuts_a_roll_between_its_files(void)
         }
         out_remove(world_path(&w, "unpacked"));
     }
+    /* Two rolls, so that a tar ends inside a roll and a roll ends inside a tar. */
+    CHECK_EQ(world_offload(&w, NULL, "A002", NULL), SL_OK);
+    job.what = "camera/A00?";
+    CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_OK);
+    unpack(&w, ret.tars);
+    for (size_t i = 0; i < 2 * (sizeof names / sizeof *names); i++) {
+        char card[300], back[300];
+        (void)snprintf(card, sizeof card, "card/%s", names[i / 2]);
+        (void)snprintf(back, sizeof back, "unpacked/A00%zu/%s", i % 2 + 1, names[i / 2]);
+        CHECK(world_same_bytes(world_path(&w, card), world_path(&w, back)));
+    }
     out_end(&w);
 }
 
