@@ -111,10 +111,12 @@ static void choose_in_roll(struct sl_clip_match *m, size_t first, size_t end)
     for (size_t i = first; i < end && rank > 0; i++) {
         if (all[i].lead > 0 || all[i].rank < rank || all[i].folder_score < folder_score)
             continue;
-        bool outdone = false; /* by a file next to it that has the cut's extension */
+        bool outdone = false; /* by a neighbour, or a sequence, with the cut's extension */
         for (size_t k = first; k < end && !all[i].exact; k++)
-            outdone |= all[k].exact && all[k].rank == rank &&
-                       all[k].file.folder_id == all[i].file.folder_id;
+            outdone |=
+                all[k].exact && all[k].rank == rank &&
+                (all[k].file.folder_id == all[i].file.folder_id ||
+                 (all[k].file.is.role == SL_CLIP_FRAME && all[k].folder_score == folder_score));
         for (size_t k = first; k < end && !outdone; k++)
             if (all[k].lead == 0 && belongs_to(&all[i], &all[k])) {
                 all[k].lead = i + 1;
