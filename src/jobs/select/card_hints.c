@@ -119,13 +119,15 @@ static bool is_of_series(const char *name, size_t len, const char *roll)
     return true;
 }
 
-enum sl_other_card sl_hints_other_card(const char *hints, const char *roll, const char *key,
-                                       const struct sl_roster *cards)
+enum sl_other_card sl_hints_other_card(const char *hints, const char *roll, const char *folders,
+                                       const char *key, const struct sl_roster *cards)
 {
     enum sl_other_card found = SL_OTHER_CARD_NO;
 
     for (const char *at = hints + 1; *at != '\0'; at++) {
         const size_t len = strcspn(at, "/"), word = strcspn(at, "/ _-.~");
+        if (memmem(folders, strlen(folders), at - 1, len + 2) != NULL)
+            continue; /* a roll may hold several cards, each in a folder */
         /* A clip that has the card in its own name is from that card, whatever the roll's name. */
         if (is_in(at[-1], "/ _-.") && is_of_series(at, word, roll) && strncmp(key, at, word) != 0)
             found = SL_OTHER_CARD_MAYBE;

@@ -22,7 +22,7 @@ bool sl_hints_name_roll(const char *hints, const char *roll);
 unsigned sl_hints_count_folders(const char *hints, const char *folders, bool generic);
 
 enum sl_other_card { SL_OTHER_CARD_NO, SL_OTHER_CARD_MAYBE, SL_OTHER_CARD_YES };
-/* Whether hints that do not name `roll` name another card for the clip with this key. `cards` has
- * the names of all rolls. */
-enum sl_other_card sl_hints_other_card(const char *hints, const char *roll, const char *key,
-                                       const struct sl_roster *cards);
+/* Whether hints that do not name `roll` name another card for the clip with these folders and
+ * key. `cards` has the names of all rolls. */
+enum sl_other_card sl_hints_other_card(const char *hints, const char *roll, const char *folders,
+                                       const char *key, const struct sl_roster *cards);

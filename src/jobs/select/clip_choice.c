@@ -52,7 +52,7 @@ static bool has_unique_name(const char *key)
 static enum sl_other_card choose_cards(struct sl_clip_match *m, enum sl_used_kind kind,
                                        unsigned best)
 {
-    char key[SL_ROSTER_NAME_MAX + 1], card[SL_PATH_MAX + 1];
+    char key[SL_ROSTER_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
     enum sl_other_card doubt = SL_OTHER_CARD_NO;
 
     for (size_t i = 0; i < m->count; i++) {
@@ -63,10 +63,10 @@ static enum sl_other_card choose_cards(struct sl_clip_match *m, enum sl_used_kin
             continue;
         (void)sl_roster_name(&m->index->rows, c->row, key);
         const enum sl_other_card other = sl_hints_other_card(
-            m->hints, sl_clip_index_text(m->index, c->file.card, card), key, &m->index->cards);
+            m->hints, sl_clip_index_text(m->index, c->file.card, card),
+            sl_clip_index_text(m->index, c->file.folder, folder), key, &m->index->cards);
         /* Editors file sound and stills with the picture, under the picture's card. */
-        if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && best == 0 &&
-            !has_unique_name(key))
+        if (other == SL_OTHER_CARD_YES && kind == SL_USED_VIDEO && !has_unique_name(key))
             c->rank = 0;
         if (other > doubt)
             doubt = other;

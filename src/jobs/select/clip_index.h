@@ -12,7 +12,7 @@ struct sl_index_span { /* bytes in the index's `data` */
     size_t at, bytes;
 };
 
-/* One row: a file, or consecutive frames, so that a lookup costs the same for any number of them. */
+/* One row: a file, or consecutive frames, so a lookup costs the same for any number of them. */
 struct sl_indexed {
     struct sl_clip_traits is;
     struct sl_index_span roll_name; /* folded; for a proxy roll, that of its originals */

@@ -45,7 +45,8 @@ static sl_rc add_candidate(struct sl_clip_match *m, enum sl_used_kind kind,
                               .row = row,
                               .key_row = key_row };
 
-    c.exact = key->is.ending[0] != '\0' && strcmp(key->is.ending, c.file.is.ending) == 0;
+    c.exact =
+        !key->derived && key->is.ending[0] != '\0' && strcmp(key->is.ending, c.file.is.ending) == 0;
     c.rank = rank_of(m, kind, key, &c);
     SL_TRY(sl_grow((void **)&m->candidates, m->count, &m->capacity, sizeof c, err));
     m->candidates[m->count++] = c;

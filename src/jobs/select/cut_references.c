@@ -167,7 +167,7 @@ static sl_rc take_mention(void *who, const struct sl_mention *m, bool *taken, st
 
 /* ---- files ---- */
 
-/* Final Cut saves a folder, NAME.fcpxmld, with the cut inside. `inner` is storage for the result. */
+/* Final Cut saves a folder, NAME.fcpxmld, with the cut inside. `inner` may hold the result. */
 static const char *cut_file_of(const struct sl_os *os, const char *path,
                                char inner[SL_PATH_MAX + 1])
 {
