@@ -5,8 +5,8 @@
 "use strict";
 
 /* global _, amount, aside, back, bar, begin, big, button, bytesOf, field, footage, heading, hear,
-   itSaid, listed, make, moment, named, nameOf, pathOf, post, progressOf, question, run, say, soft,
-   stopButton, timeLeft, trouble, UPLOAD_BYTES, warning, whatFailed, within, world, wrong */
+   itSaid, listed, make, moment, named, nameOf, pathOf, plain, post, progressOf, question, run, say,
+   soft, stopButton, timeLeft, trouble, UPLOAD_BYTES, warning, whatFailed, within, world, wrong */
 /* exported forgetSaves, givingAbove, notEncrypted, saveClip, saveCut, saveProxies, saveRoll */
 
 /**
@@ -94,6 +94,54 @@ async function saveProxies(key) {
         bytes: answer.bytes }, key);
 }
 
+/**
+ * Lists the media of a cut that is missing or ambiguous.
+ * @param {Told} answer
+ */
+function cutReport(answer) {
+    const group = (/** @type {Told} */ one) => {
+        if (one.result !== "missing")
+            return one.result;
+        if (one.reason_kind === "not-uploaded")
+            return "waiting";
+        return one.kind === "video" ? "video" : "other";
+    };
+    const label = (/** @type {Told} */ one) => (one.path || one.name || "") +
+        (one.reel && one.reel !== one.name ? ` (${one.reel})` : "");
+    const list = (/** @type {string} */ name, /** @type {string} */ title) => {
+        const media = (answer.media || []).filter((/** @type {Told} */ m) => group(m) === name);
+        return media.length > 0 && make("div", { "data-media": name },
+            (name === "other" ? soft : warning)(say(title, media.length)),
+            make("p said", { dir: "ltr" }, media.map(label).map(plain).join("\n")));
+    };
+    return [list("video", _("Missing video clips: %s. Send this list to the production team.")),
+        list("waiting", _("Originals that are not uploaded yet: %s. Try again later.")),
+        list("ambiguous",
+            _("Clips that may be from another card: %s. Check them when you relink.")),
+        list("other", _("Missing sound and stills: %s. These may be your own files.")),
+        answer.cuts?.some((/** @type {Told} */ cut) => cut.format === "text") && warning(
+            _("With this kind of file, clips can be missed. Export the cut as XML or EDL."))];
+}
+
+/** @param {Told} answer of a dry run that found nothing to save */
+function whyNoCut(answer) {
+    if (answer.media?.length > 0)
+        return [wrong(_("None of the clips of this cut can be saved.")), cutReport(answer),
+            answer.exit !== 0 && !lacksOnlyClips(answer) && itSaid([answer.error])];
+    if (![0, 2, 3].includes(answer.exit))
+        return make("div box", {}, whatFailed(answer));
+    return [wrong(_("That file names no clip of this film. Export the cut as XML or EDL.")),
+        itSaid([answer.error])];
+}
+
+/**
+ * Whether nothing went wrong, except that the cut uses clips that are not stored.
+ * @param {Told} answer
+ */
+function lacksOnlyClips(answer) {
+    return ["clips-missing", "not-uploaded"].includes(answer.error_kind);
+}
+
 /** @param {Told} key */
 async function saveCut(key) {
     /** @type {Told | undefined} */
@@ -102,9 +150,7 @@ async function saveCut(key) {
         const file = await question("cut", (done) => [heading(_("Choose the file of your cut")),
             big(_("In your editing program, export the cut as XML or EDL. Then choose it here.")),
             soft(_("Only the original clips that the cut uses are saved.")),
-            problem && (problem.exit === 2 || problem.exit === 3
-                ? [wrong(_("That file names no clip of this film. Export the cut as XML or EDL.")),
-                    itSaid([problem.error])] : make("div box", {}, whatFailed(problem))),
+            problem && whyNoCut(problem),
             field("cut", _("The XML or EDL file"), { type: "file",
                 onchange: (/** @type {any} */ event) => done(event.target.files[0]) }),
             back(done)]);
@@ -118,7 +164,7 @@ async function saveCut(key) {
         if (answer.files > 0)
             return saveOrder({ job: "restore-cut", paths, bytes: answer.bytes,
                 title: () => _("the originals of the cut") }, key);
-        problem = answer.exit === 0 ? { exit: 3 } : answer;
+        problem = answer;
     }
 }
 
@@ -188,7 +234,7 @@ function notSaved(one, answer) {
     };
     const more = save && !one.stopped && tooFewKeepers(answer) &&
         footage.moreKeepers(() => aside(resume()));
-    return [whyNotSaved(one, answer), keeperReport(answer),
+    return [whyNotSaved(one, answer), keeperReport(answer), !one.stopped && cutReport(answer),
         answer.failed_files > 0 && !one.stopped && warning(say(
             _("Files that are missing: %s. The warnings below name them."), answer.failed_files)),
         one.errand !== "seal" &&
@@ -205,7 +251,9 @@ function wasSaved(one, answer) {
     const save = saves.get(one.run);
     if (save && !save.noted)
         footage.noteSaved(Object.assign(save, { noted: true }).order, save.disk);
-    return [big(_("Every byte matches the original card. It is saved here:")),
+    return [cutReport(answer),
+        big(lacksOnlyClips(answer) ? _("The other clips are verified, and saved here:")
+            : _("Every byte matches the original card. It is saved here:")),
         make("p paper", { dir: "ltr" }, named(footage.shownPath(answer.dest ?? answer.out ?? ""))),
         footage.afterSave(), answer.kept_files > 0 &&
             soft(say(_("Files that were already there: %s."), answer.kept_files)),
@@ -249,7 +297,8 @@ function givingAbove() {
             return post("/forget", { run: one.run }).then(hear);
         };
         return make("section box", { id, "data-save": answer.exit === 0 ? "saved" : "failed" },
-            answer.exit === 0 ? [heading(saved), wasSaved(one, answer)]
-                : [heading(failed), notSaved(one, answer)], button("read", _("OK"), read));
+            heading(answer.exit === 0 ? saved : failed),
+            answer.exit === 0 || lacksOnlyClips(answer) ? wasSaved(one, answer)
+                : notSaved(one, answer), button("read", _("OK"), read));
     });
 }
