@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The exe reads the productions that earlier releases wrote.
 
-They are too large for the repository: SL_STORED names the folder that has their archives.
+They are too large for the repository: their archives are in ../shared/stored.
 """
 import hashlib
 import os
@@ -11,19 +11,20 @@ import sys
 from pathlib import Path
 
 from production import exits, must, same
-from wine import Wine, check, finish
+from wine import TOP, Wine, check, finish
 
 SHOT = 1777629600  # 2026-05-01 10:00 UTC
+STORED = Path(os.environ.get("SL_SHARED", TOP.parent / "shared"), "stored")
 
-if "SL_STORED" not in os.environ:
-    print("1..0 # SKIP SL_STORED is not set")
+if not STORED.is_dir():
+    print("1..0 # SKIP no ../shared beside the project")
     sys.exit(0)
 
 for release in "format-1", "c955554", "58d9246":
     with Wine() as w:
         # The keepers were in /srv/safelight-stored, and are found on whichever disk has them.
         top = w.drive("E") / "safelight-stored"
-        subprocess.run(["tar", "-xf", Path(os.environ["SL_STORED"], release + ".tar"),
+        subprocess.run(["tar", "-xf", Path(STORED, release + ".tar"),
                         "-C", top.parent], check=True)
 
         def run(who, *arguments):
