@@ -32,7 +32,7 @@ struct sl_local_time sl_local_time_of(int64_t seconds)
     return local;
 }
 
-/* Accepts Arabic and Persian digits too. Returns 0 for anything but a number of up to four digits. */
+/* Accepts Arabic and Persian digits too. Returns 0 unless it is one to four digits. */
 static unsigned number_of(struct sl_view text)
 {
     unsigned number = 0;

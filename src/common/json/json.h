@@ -38,8 +38,8 @@ bool sl_json_has(const struct sl_json *object, const char *key);
 
 /* Get a field of exactly the given type. If it is missing or has another type, they return
  * SL_E_BROKEN with the field's name and leave *ret unchanged. A string ends with its only NUL,
- * which its length does not count. A number must be an integer in [least, most], written without a fraction or
- * exponent. */
+ * which its length does not count. A number must be an integer in [least, most], written without a
+ * fraction or exponent. */
 sl_rc sl_json_get_text(const struct sl_json *object, const char *key, struct sl_view *ret,
                        struct sl_err *err);
 sl_rc sl_json_get_int(const struct sl_json *object, const char *key, int64_t least, int64_t most,
