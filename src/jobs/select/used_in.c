@@ -46,7 +46,8 @@ static sl_rc add_clip(struct selector *s, const struct sl_indexed *lead, struct 
                    roll.name, file);
     SL_TRY(sl_grow((void **)&r->clips, r->clip_count, &s->clip_capacity, sizeof *r->clips, err));
     r->clips[r->clip_count] = (struct sl_used_clip){ .path = strdup(path) };
-    SL_TRY(sl_have(r->clips[r->clip_count++].path, err));
+    SL_TRY(sl_have(r->clips[r->clip_count].path, err));
+    r->clip_count++;
     return sl_table_grow(&s->uses, r->clip_count, err);
 }
 
