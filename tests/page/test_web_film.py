@@ -226,6 +226,19 @@ def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
         assert new.read_bytes() == added.read_bytes()
         window.click("read")
         until(lambda: window.count("[data-save]") == 0)
+    window.click("save-cut")
+    window.has("#cut")
+    (laptop.top / "absent.txt").write_text("C0077.MP4\n")
+    window.choose("#cut", [laptop.top / "absent.txt"])
+    window.has("#at-cut [data-media=video]")
+    (laptop.top / "partly.txt").write_text(f"{clips[1].name}\nC0077.MP4\nsong.wav\n")
+    window.choose("#cut", [laptop.top / "partly.txt"])
+    window.click("disk-EDIT")
+    window.has("[data-save=failed] [data-media=other]")
+    assert "C0077.MP4" in window.text()
+    window.look("cut-missing")
+    window.click("read")
+    until(lambda: window.count("[data-save]") == 0)
     assert list(laptop.place.glob("file-*")) == []
 
 
