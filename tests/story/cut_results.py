@@ -167,10 +167,20 @@ def each_cut_file_is_accounted_for() -> None:
     assert restore("C0001.MP4", "--used-in", "letter")["error_kind"] == "cut-too-large"
 
 
+def a_bad_cut_is_refused_with_advice() -> None:
+    for text in "", "PK\3\4", fcp7(["/C0001.MP4"])[:-20], "<a>" * 1000:
+        put("bad", text)
+        done = run("restore", "camera", "refused", "--used-in", "bad")
+        assert done.returncode == 3, done  # as in earlier releases, for a cut without clips
+        assert "\n  in the editing program, export" in done.stderr, done
+        assert not os.path.exists("refused")
+
+
 def main() -> int:
     cases = [random_cuts_lose_no_clip, two_cards_with_one_name_lose_nothing,
              reels_alone_are_resolved, a_sidecar_is_not_the_video, a_file_that_fails_is_missing,
-             the_list_is_complete_in_every_mode, each_cut_file_is_accounted_for]
+             the_list_is_complete_in_every_mode, each_cut_file_is_accounted_for,
+             a_bad_cut_is_refused_with_advice]
     failed = 0
     print(f"1..{len(cases)}\n# seed {SEED}")
     with tempfile.TemporaryDirectory() as top:

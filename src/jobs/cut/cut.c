@@ -2,6 +2,7 @@
  *
  * Converts a cut to UTF-8, refuses what is not text, and chooses the parser by the content.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -14,14 +15,19 @@
 
 static sl_rc advise_export(sl_rc rc, struct sl_err *err)
 {
-    return sl_note(err, rc,
+    if (err == NULL)
+        return rc;
+    const size_t len = strlen(err->text);
+
+    (void)snprintf(err->text + len, sizeof err->text - len, "\n  %s",
                    _("in the editing program, export the timeline as XML, EDL or "
                      "OpenTimelineIO (.otio), and use that file"));
+    return rc;
 }
 
 sl_rc cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
 {
-    return advise_export(SL_FAIL_AS("cut-truncated", err, SL_E_USAGE,
+    return advise_export(SL_FAIL_AS("cut-truncated", err, SL_E_MISSING,
                                     _("the cut '%s' is incomplete: the file ends too early"),
                                     p->shown),
                          err);
@@ -29,7 +35,7 @@ sl_rc cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
 
 sl_rc cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err)
 {
-    return advise_export(SL_FAIL_AS("cut-too-deep", err, SL_E_USAGE,
+    return advise_export(SL_FAIL_AS("cut-too-deep", err, SL_E_MISSING,
                                     _("the cut '%s' is nested more than %u levels deep"), p->shown,
                                     SL_XML_PROJECT_DEPTH_MAX),
                          err);
@@ -113,10 +119,10 @@ sl_rc sl_cut_parse(struct sl_view file, const char *shown, sl_cut_each *each, vo
     file = without_padding(file);
     if (file.len == 0)
         return advise_export(
-            SL_FAIL_AS("cut-empty", err, SL_E_USAGE, _("the cut '%s' is empty"), shown), err);
+            SL_FAIL_AS("cut-empty", err, SL_E_MISSING, _("the cut '%s' is empty"), shown), err);
     if (is_binary(file))
         return advise_export(
-            SL_FAIL_AS("cut-binary", err, SL_E_USAGE,
+            SL_FAIL_AS("cut-binary", err, SL_E_MISSING,
                        _("cannot read the cut '%s': it is a binary or compressed file"), shown),
             err);
     SL_TRY(parse_text(&p, file, err));

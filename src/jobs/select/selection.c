@@ -157,11 +157,12 @@ static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
         SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     w->ret->in_folders = true;
-    return rolls > 0 || w->job->used_in_count > 0 ? SL_OK
-                     : sl_fail(err, SL_E_MISSING,
-                               w->ret->proxies
-                                   ? _("this locker has no proxy clips")
-                                   : _("this locker has no roll that this key folder can read"));
+    return rolls > 0 || w->job->used_in_count > 0
+               ? SL_OK
+               : sl_fail(err, SL_E_MISSING,
+                         w->ret->proxies
+                             ? _("this locker has no proxy clips")
+                             : _("this locker has no roll that this key folder can read"));
 }
 
 /* "camera/A00?"; `bare`: or "A00?" */

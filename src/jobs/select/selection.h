@@ -33,8 +33,8 @@ struct sl_wanted {
     struct sl_table rolls; /* of sl_wanted_roll; paged, because an argument may match every roll */
     /* by journal index: the roll's position in `rolls`, plus 1; valid until sl_wanted_settle() */
     struct sl_table places;
-    bool in_folders;  /* each roll gets its own folder, even if there is only one */
-    bool proxies;     /* the journal has its proxy rolls under the names of their originals */
+    bool in_folders; /* each roll gets its own folder, even if there is only one */
+    bool proxies;    /* the journal has its proxy rolls under the names of their originals */
     struct sl_roster proxy_rolls;             /* see sl_proxies_merge() */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
 };
