@@ -50,13 +50,13 @@ def add_keepers(director: Director, top: pathlib.Path, stack: contextlib.ExitSta
         director.send("keeper-" + name)
         friend = stack.enter_context(server("keep", top / name))
         assert director.take(director.effort.deliver(friend / "keeper.access")) == ["keeper"]
-    director.user.reads("The film would survive any one raid.")
     director.click("checklist", "change")
     director.at("setup-rules")
     director.user.select("need", "2")
     director.answer("setup-rules")
     director.user.reads("restore the film: any 2 of 5")
     director.user.reads("unlock the film: any 3 of 5")
+    assert "would survive each of these raids" in director.user.text(), director.user.text()
 
 
 def invite(director: Director, editor: Editor, trustees: list[Trustee]) -> None:
