@@ -7,10 +7,10 @@
 
 /* global _, answerRequest, answerText, APART, askForLocker, back, big, button, carryReplies,
    comeBack, contactAgain, dropAwayWarnings, dropZone, explainFailure, forgetJournalFile, heading,
-   invitePerson, joinWithInvitation, joinWithKeyFile, lockedLockers, mailAge, make, makeJournalFile,
-   makeKeys, makeReplyFile, moment, motionProgress, motionTitle, named, openJournalFile, openMotion,
-   ownKeyCode, peopleHost, proposeAdministrator, proposeTrustees, question, routeFiles, run, say,
-   soft, takeOffice, waitingRule, writeOwnPhrase */
+   invitePerson, joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys,
+   makeReplyFile, moment, motionProgress, motionTitle, named, needsTrustees, openJournalFile,
+   openMotion, ownKeyCode, peopleHost, proposeAdministrator, proposeTrustees, question, readLockers,
+   routeFiles, run, say, soft, takeOffice, waitingRule, writeOwnPhrase */
 /* exported thePeople */
 
 /** @typedef {(desk: Told) => any} Task what a button of the desk does */
@@ -40,7 +40,7 @@ async function readDesk(key) {
     /** @type {Told} */
     const desk = { key, state, requests: [], texts: [], motions: [], lockers: [] };
     if (state.exit === 0 && state.role !== "trustee")
-        desk.lockers = await lockedLockers(key);
+        desk.lockers = await readLockers(key);
     if (state.exit !== 0 || !["keepers", "mail"].includes(state.source))
         return { ...desk, failed: state.exit !== 0 && state };
     const list = await run(state.role === "trustee" ? "requests" : "motions", {}, key);
@@ -76,7 +76,8 @@ function deskItems({ requests, texts, motions, lockers, unsettled }) {
             say(_("%s asks you to sign a text"), one.who || "?"),
             answer(one) || (one.wait_days > 0 && waitingRule(one)), !one.answered,
             (desk) => answerText(one, desk))),
-        ...lockers.map((/** @type {Told} */ one) => item("locker-" + one.locker,
+        ...lockers.filter(needsTrustees).map((/** @type {Told} */ one) => item(
+            "locker-" + one.locker,
             say(_("The locker %s is locked"), one.locker),
             _("Ask the trustees, or collect their answers."), true,
             (desk) => askForLocker(one, desk.key))),

@@ -12,13 +12,18 @@
 
 /**
  * @param {Told} key
- * @returns {Promise<Told[]>} the lockers that only the trustees can unlock
+ * @returns {Promise<Told[]>}
  */
-async function lockedLockers(key) {
+async function readLockers(key) {
     moment();
     const { lockers = [] } = await run("unlock", {}, key);
     await dropAwayWarnings(false);
-    return lockers.filter((/** @type {Told} */ one) => one.state === "shut" && one.quorum);
+    return lockers;
+}
+
+/** @param {Told} locker */
+function needsTrustees(locker) {
+    return locker.state === "shut" && locker.quorum;
 }
 
 /**
@@ -73,7 +78,8 @@ function reasonForm(done, value) {
  * @param {Told} key
  */
 async function offerFirstRequest(key) {
-    const locker = (await lockedLockers(key)).find((one) => one.locker === "camera");
+    const locker = (await readLockers(key)).filter(needsTrustees)
+        .find((one) => one.locker === "camera");
     if (!locker)
         return;
     let asking = await askTrustees(locker, key, "");
@@ -191,7 +197,7 @@ async function addAnswers(files, locker, key) {
 async function takeAnswers(files, anyKey) {
     const all = /** @type {Told[]} */ ([]);
     for (const key of productionsOf(anyKey))
-        for (const locker of await lockedLockers(key))
+        for (const locker of (await readLockers(key)).filter(needsTrustees))
             all.push({ ...await addAnswers(files, locker, key), key });
     const failed = all.find((one) => one.code === "system" || one.exit === -1);
     if (failed)
@@ -214,9 +220,7 @@ async function takeAnswers(files, anyKey) {
  * @param {Told} key
  */
 async function refuseAnswers(key) {
-    const { lockers = [] } = await run("unlock", {}, key);
-    await dropAwayWarnings(false);
-    const open = lockers.filter((/** @type {Told} */ one) => one.state !== "shut")
+    const open = (await readLockers(key)).filter((/** @type {Told} */ one) => one.state !== "shut")
         .map((/** @type {Told} */ one) => one.locker);
     return open.length > 0
         ? showUnlocked(open, key, () => [heading(_("This file unlocks nothing new"))])
