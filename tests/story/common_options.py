@@ -57,6 +57,7 @@ COMMANDS = {
     "keeper lost": ("a", ALL),
     "keeper move": ("a TOP/k3", ALL),
     "keeper test": ("", ALL),
+    "keeper try": ("missing", NOTHING),
     "kit": ("camera --out new", ALL),
     "kit believe": (ID, ALL),
     "kit list": ("", ALL),
