@@ -115,7 +115,7 @@ static struct sl_view read_bytes(struct sl_cur *c, size_t most)
 
     c->spoilt |= len > most;
     const struct sl_view bytes = sl_cur_take(c, len);
-    return c->spoilt ? sl_view_of("") : bytes;
+    return c->spoilt || bytes.len == 0 ? sl_view_of("") : bytes;
 }
 
 static void read_text(struct sl_cur *c, char *ret, size_t size)
