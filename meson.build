@@ -33,6 +33,8 @@ endif
 if get_option('b_sanitize') == 'none'           # UBSan cannot see an overflow that is defined away
   add_project_arguments('-fno-strict-overflow', language: 'c')
   add_project_link_arguments('-Wl,-z,relro,-z,now,-z,noexecstack', language: 'c')
+else
+  add_project_arguments('-DSL_SANITIZED=1', language: 'c')
 endif
 
 outside = {                                     # module -> the outside libraries it alone gets
@@ -42,6 +44,7 @@ outside = {                                     # module -> the outside librarie
   # Linked in, where there is a static one: no two releases of Debian have the same shared one.
   'text': [dependency('libutf8proc', static: true)],
   'json': [dependency('jansson')],
+  'sandbox': [dependency('libseccomp')],
   'net': [dependency('libcurl')],
   'xml': [dependency('libxml-2.0')],
   'ssh': [dependency('libssh', version: '>=0.10')],
@@ -54,6 +57,7 @@ outside = {                                     # module -> the outside librarie
   'mount': [dependency('fuse3', version: '>=3.10', static: true)], # as text's: they changed its name
 }
 module_dep = {}
+helper_programs = {} # program -> its module in src/programs/, whose meson.build adds it
 test_programs = {}
 fuzz_targets = [] # [module, name]
 # malloc fills its memory with this byte, so that no test passes on leftover content.
@@ -121,8 +125,13 @@ endforeach
 # --- the program, and what is installed with it
 subdir('po')
 if 'cli' in module_dep
+  helpers = []
+  foreach name, module : helper_programs
+    helpers += executable(name, 'src/programs' / module / 'main.c',
+      dependencies: module_dep[module], install: true, install_dir: helpers_dir)
+  endforeach
   safelight = executable('safelight', 'src/programs/cli/main.c', include_directories: headers,
-    dependencies: module_dep['cli'], install: true)
+    dependencies: module_dep['cli'], link_depends: helpers, install: true)
   subdir('docs/man')
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
   install_data('data/desktop/safelight.xml', install_dir: get_option('datadir') / 'mime/packages')

@@ -19,7 +19,8 @@ PROGRAMS = {"safelight.exe": "windows/main.c",
             "library_cases.exe": "tests/windows/library_cases.c"}
 # What needs a network or Linux. The files in windows/ replace it.
 LEFT_OUT = re.compile(r"""
-    /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
+    /(sandbox|dialler|network|client)/ | /base/locale_folder\.c
+  | /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
   | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
   | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c
   | /httpd/peer_user\.c | /web/(browser_start|system)\.c

@@ -12,6 +12,7 @@ sources = files(
   'fields.c',
   'file_system.c',
   'hex.c',
+  'locale_folder.c',
   'message.c',
   'mounts.c',
   'name_index.c',

@@ -98,6 +98,7 @@ struct sl_os_start {         /* how to start a program */
     bool says;               /* redirect its stderr to a separate pipe */
     bool passes;             /* it inherits `pass` as descriptor 3, and no other descriptors */
     int pass;
+    bool no_environment; /* it inherits no environment variables; Linux only */
 };
 
 struct sl_os_child { /* a child process */

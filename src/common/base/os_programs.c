@@ -63,12 +63,12 @@ static int lead(posix_spawnattr_t *how)
 
 /* `how` NULL: as we are. */
 static int spawn(const char *const *argv, const posix_spawn_file_actions_t *files,
-                 const posix_spawnattr_t *how, pid_t *pid)
+                 const posix_spawnattr_t *how, bool no_environment, pid_t *pid)
 {
-    char *const *args = NULL;
+    char *const *args = NULL, *const empty[] = { NULL };
 
     __builtin_memcpy(&args, &argv, sizeof args); /* posix_spawnp changes none of them */
-    return posix_spawnp(pid, args[0], files, how, args, environ);
+    return posix_spawnp(pid, args[0], files, how, args, no_environment ? empty : environ);
 }
 
 static int spawn_with(const char *const *argv, int out, pid_t *pid)
@@ -82,7 +82,7 @@ static int spawn_with(const char *const *argv, int out, pid_t *pid)
     if (rc == 0)
         rc = give(&files, out, 1);
     if (rc == 0)
-        rc = spawn(argv, &files, NULL, pid);
+        rc = spawn(argv, &files, NULL, false, pid);
     (void)posix_spawn_file_actions_destroy(&files);
     return rc;
 }
@@ -146,7 +146,7 @@ static int start_with(const struct sl_os_start *how, int in, int out, int said, 
         rc = rc == 0 && pass >= 0 ? give(&files, pass, PASSED) : rc;
         /* Whoever started us may have left something open, such as a file with a passphrase. */
         rc = rc == 0 ? posix_spawn_file_actions_addclosefrom_np(&files, PASSED + (pass >= 0)) : rc;
-        rc = rc == 0 ? spawn(how->argv, &files, &attributes, pid) : rc;
+        rc = rc == 0 ? spawn(how->argv, &files, &attributes, how->no_environment, pid) : rc;
         (void)posix_spawnattr_destroy(&attributes);
         (void)posix_spawn_file_actions_destroy(&files);
     }

@@ -147,3 +147,14 @@ struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o
                        unsafe.text, all.text);
     return line;
 }
+
+bool sl_verdict_line_is_imitated(const char *text)
+{
+    const char *translated = _("safe to format: %s");
+    size_t len = strcspn(translated, ":");
+
+    while (len > 1 && translated[len - 1] == ' ')
+        len--;
+    return strstr(text, "safe to format") != NULL ||
+           memmem(text, strlen(text), translated, len) != NULL;
+}

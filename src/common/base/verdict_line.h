@@ -46,3 +46,6 @@ void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name);
 /* Returns the verdict. It is "safe" only if `ended_well` is set, at least one source was added, and
  * all are safe. */
 struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o, bool ended_well);
+
+/* Returns whether `text` contains "safe to format", in English or in the user's language. */
+bool sl_verdict_line_is_imitated(const char *text);

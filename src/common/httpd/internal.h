@@ -6,8 +6,8 @@
 
 #include <sys/socket.h>
 
+#include "base/spinlock.h"
 #include "httpd/httpd.h"
-#include "httpd/spinlock.h"
 
 #define HTTPD_SLOTS                                                                                \
     ((size_t)2 * SL_HTTPD_CONNECTIONS) /* closed connections are released a little later */

@@ -4,11 +4,11 @@
  * Debian has only C.UTF-8 and C, so a requested language is made to work there too. The C locale
  * and --json give the English source messages, because programs read them.
  */
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/locale_folder.h"
 #include "base/message.h"
 #include "cli/cmd.h"
 
@@ -30,36 +30,6 @@ static const char *named(void)
     return value;
 }
 
-/* LOCPATH is set only meanwhile, because other programs would inherit it. */
-static void load_locale(int category, const char *folder, const char *name)
-{
-    const char *before = set("LOCPATH");
-    char *kept = before != NULL ? strdup(before) : NULL;
-
-    if (before != NULL && kept == NULL)
-        return;
-    (void)setenv("LOCPATH", folder, 1);
-    (void)setlocale(category, name);
-    if (kept != NULL)
-        (void)setenv("LOCPATH", kept, 1);
-    else
-        (void)unsetenv("LOCPATH");
-    free(kept);
-}
-
-/* Loads the locale in `path` under the number of its open folder. False: there is none. */
-static bool load_locale_at(const struct sl_os *os, int category, const char *path)
-{
-    SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
-    char name[16];
-
-    if (folder.fd < 0)
-        return false;
-    (void)snprintf(name, sizeof name, "%d", folder.fd);
-    load_locale(category, "/proc/self/fd", name);
-    return true;
-}
-
 /* Debian 12's glibc heeds LANGUAGE under C.UTF-8, and Debian 13's only under a locale of another
  * name. So messages get the same locale once more. */
 static void rename_locale(const struct sl_os *os)
@@ -67,7 +37,7 @@ static void rename_locale(const struct sl_os *os)
     const char *now = setlocale(LC_MESSAGES, NULL);
 
     if (set("LANGUAGE") != NULL && now != NULL && strncmp(now, "C.", 2) == 0)
-        (void)load_locale_at(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
+        (void)sl_locale_load_folder(os, LC_MESSAGES, "/usr/lib/locale/C.utf8");
 }
 
 /* A build folder and the portable folder have their data beside the program. */
@@ -92,7 +62,7 @@ static void choose_locale(const struct sl_os *os, const char *program)
         return;
     if (locale == NULL && language == NULL)
         return;
-    if (!find_beside(os, program, "locale/C.utf8", own) || !load_locale_at(os, LC_ALL, own))
+    if (!find_beside(os, program, "locale/C.utf8", own) || !sl_locale_load_folder(os, LC_ALL, own))
         (void)setlocale(LC_ALL, "C.UTF-8");
     if (language == NULL)
         (void)setenv("LANGUAGE", locale, 1);

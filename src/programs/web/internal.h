@@ -7,8 +7,8 @@
  */
 #pragma once
 
+#include "base/spinlock.h"
 #include "httpd/httpd.h"
-#include "httpd/spinlock.h"
 #include "web/system.h"
 #include "json/json.h"
 

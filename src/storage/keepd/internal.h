@@ -7,8 +7,8 @@
 
 #include <stdatomic.h>
 
+#include "base/spinlock.h"
 #include "durable/store.h"
-#include "httpd/spinlock.h"
 #include "keepd/keepd.h"
 
 #define KEEPD_INVITED  "invited"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A spinlock for the threads that the server library creates (our own threads and locks exist only
- * in pipeline/). Hold it only for a few instructions or for a rare event. A thread that finds it
+ * A spinlock for code that cannot use the locks of pipeline/, such as the threads that the server
+ * library creates. Hold it only for a few instructions or for a rare event. A thread that finds it
  * taken sleeps for a millisecond and tries again.
  */
 #pragma once

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Loads a locale under the number of its open folder.
+ */
+#include "base/locale_folder.h"
+
+#include <fcntl.h>
+#include <locale.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* LOCPATH is set only meanwhile, because other programs would inherit it. */
+static void load_locale(int category, const char *folder, const char *name)
+{
+    const char *before = getenv("LOCPATH");
+    char *kept = before != NULL ? strdup(before) : NULL;
+
+    if (before != NULL && kept == NULL)
+        return;
+    (void)setenv("LOCPATH", folder, 1);
+    (void)setlocale(category, name);
+    if (kept != NULL)
+        (void)setenv("LOCPATH", kept, 1);
+    else
+        (void)unsetenv("LOCPATH");
+    free(kept);
+}
+
+bool sl_locale_load_folder(const struct sl_os *os, int category, const char *path)
+{
+    SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
+    char name[16];
+
+    if (folder.fd < 0)
+        return false;
+    (void)snprintf(name, sizeof name, "%d", folder.fd);
+    load_locale(category, "/proc/self/fd", name);
+    return true;
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The first steps of a sandboxed helper program, before it reads any untrusted byte.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/locale_folder.h"
+#include "base/message.h"
+#include "sandbox/confine.h"
+#include "sandbox/hello.h"
+#include "sandbox/sockets.h"
+
+static void select_language(const char *language)
+{
+    struct sl_layout layout;
+
+    sl_layout_find(&layout);
+    (void)setenv("LANGUAGE", language, 1);
+    (void)sl_locale_load_folder(sl_os_real(), LC_MESSAGES, layout.locale);
+    (void)bindtextdomain(SL_TEXT_DOMAIN, layout.catalogues);
+    (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8");
+}
+
+bool sl_hello_answer_confined(void)
+{
+    struct sl_hello theirs;
+
+    if (!sl_socket_receive_all(SL_HELPER_SOCKET, (uint8_t *)&theirs, sizeof theirs))
+        return false;
+    theirs.language[sizeof theirs.language - 1] = '\0';
+    if (theirs.language[0] != '\0')
+        select_language(theirs.language);
+    /* This also makes gettext open the catalogue, which it cannot do in the sandbox. */
+    struct sl_hello ours = sl_hello_ours(false);
+    ours.confined = sl_sandbox_enter();
+    return sl_socket_send_all(SL_HELPER_SOCKET,
+                              (struct sl_view){ (const uint8_t *)&ours, sizeof ours }) &&
+           ours.confined && memcmp(theirs.build_id, ours.build_id, sizeof ours.build_id) == 0;
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Limits access to files with Landlock, as far as the running kernel supports it.
+ */
+#include <fcntl.h>
+#include <linux/landlock.h>
+#include <stdint.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "sandbox/confine.h"
+
+static long abi_version(void)
+{
+    return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
+}
+
+bool sl_landlock_available(void)
+{
+    return abi_version() >= 1;
+}
+
+/* Version 1 has 13 rights. Version 2 adds REFER, 3 TRUNCATE, and 5 IOCTL_DEV. */
+static uint64_t all_rights(long version)
+{
+    return (UINT64_C(1) << (13 + (version >= 2) + (version >= 3) + (version >= 5))) - 1;
+}
+
+static bool allow(int ruleset, const struct sl_landlock_path *path)
+{
+    struct landlock_path_beneath_attr rule = { .allowed_access = LANDLOCK_ACCESS_FS_READ_FILE,
+                                               .parent_fd = open(path->path, O_PATH | O_CLOEXEC) };
+    struct stat st;
+
+    if (rule.parent_fd < 0)
+        return true;
+    if (fstat(rule.parent_fd, &st) == 0 && S_ISDIR(st.st_mode))
+        rule.allowed_access |= LANDLOCK_ACCESS_FS_READ_DIR;
+    if (path->run)
+        rule.allowed_access |= LANDLOCK_ACCESS_FS_EXECUTE;
+    bool added = syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0;
+    (void)close(rule.parent_fd);
+    return added;
+}
+
+bool sl_landlock_restrict(const struct sl_landlock_path *allowed, size_t count)
+{
+    const long version = abi_version();
+
+    if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0)
+        return false;
+    if (version < 1)
+        return true;
+    const struct landlock_ruleset_attr handled = { .handled_access_fs = all_rights(version) };
+    const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0);
+    if (ruleset < 0)
+        return false;
+    bool done = true;
+    for (size_t i = 0; done && i < count; i++)
+        done = allow(ruleset, &allowed[i]);
+    done = done && syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
+    (void)close(ruleset);
+    return done;
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The list of system calls that a sandboxed process may make. Any other call fails with EACCES
+ * instead of killing the process, so that an updated library cannot end an offload.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <seccomp.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+
+#include "base/os.h"
+#include "sandbox/confine.h"
+
+#ifndef TCP_RTO_MAX_MS
+#define TCP_RTO_MAX_MS 44 /* since Linux 6.15 */
+#endif
+
+/* Conditions on an argument. The kernel ignores the upper half of an int. */
+#define IS(index, value)                                                                           \
+    {                                                                                              \
+        index, SCMP_CMP_MASKED_EQ, UINT32_MAX, value                                               \
+    }
+#define LACKS(index, bits)                                                                         \
+    {                                                                                              \
+        index, SCMP_CMP_MASKED_EQ, bits, 0                                                         \
+    }
+
+static const int ALWAYS[] = {
+    /* descriptors that it has */
+    SCMP_SYS(read), SCMP_SYS(write), SCMP_SYS(writev), SCMP_SYS(close), SCMP_SYS(recvfrom),
+    SCMP_SYS(recvmsg), SCMP_SYS(poll), SCMP_SYS(ppoll), SCMP_SYS(shutdown), SCMP_SYS(getsockopt),
+    SCMP_SYS(getsockname), SCMP_SYS(getpeername),
+    /* memory */
+    SCMP_SYS(brk), SCMP_SYS(munmap), SCMP_SYS(mremap), SCMP_SYS(mlock), SCMP_SYS(munlock),
+    SCMP_SYS(futex),
+    /* time and randomness */
+    SCMP_SYS(clock_gettime), SCMP_SYS(gettimeofday), SCMP_SYS(time), SCMP_SYS(clock_nanosleep),
+    SCMP_SYS(nanosleep), SCMP_SYS(getrandom),
+    /* the process itself */
+    SCMP_SYS(getpid), SCMP_SYS(gettid), SCMP_SYS(getuid), SCMP_SYS(geteuid), SCMP_SYS(getgid),
+    SCMP_SYS(getegid), SCMP_SYS(rt_sigaction), SCMP_SYS(rt_sigprocmask), SCMP_SYS(rt_sigreturn),
+    SCMP_SYS(restart_syscall), SCMP_SYS(sched_yield), SCMP_SYS(exit), SCMP_SYS(exit_group)
+};
+
+static const struct {
+    int call;
+    unsigned count;
+    struct scmp_arg_cmp conditions[2];
+} CONDITIONAL[] = {
+    { SCMP_SYS(mmap), 1, { LACKS(2, PROT_EXEC) } },
+    { SCMP_SYS(mprotect), 1, { LACKS(2, PROT_EXEC) } },
+    { SCMP_SYS(madvise), 1, { IS(2, MADV_DONTNEED) } },
+    { SCMP_SYS(madvise), 1, { IS(2, MADV_DONTDUMP) } },
+    { SCMP_SYS(madvise), 1, { IS(2, MADV_DODUMP) } },
+    { SCMP_SYS(madvise), 1, { IS(2, MADV_HUGEPAGE) } },
+    { SCMP_SYS(madvise), 1, { IS(2, MADV_NOHUGEPAGE) } },
+    { SCMP_SYS(fcntl), 1, { IS(1, F_GETFL) } },
+    { SCMP_SYS(fcntl), 1, { IS(1, F_SETFL) } },
+    { SCMP_SYS(fcntl), 1, { IS(1, F_GETFD) } },
+    { SCMP_SYS(fcntl), 1, { IS(1, F_SETFD) } },
+    { SCMP_SYS(ioctl), 1, { IS(1, FIONREAD) } },
+    /* With an address and MSG_FASTOPEN, sendto() would connect. */
+    { SCMP_SYS(sendto), 2, { LACKS(3, MSG_FASTOPEN), LACKS(4, UINT64_MAX) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_KEEPALIVE) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_RCVTIMEO) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_SNDTIMEO) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_NODELAY) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPIDLE) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPINTVL) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_KEEPCNT) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_USER_TIMEOUT) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_RTO_MAX_MS) } },
+    { SCMP_SYS(setsockopt), 2, { IS(1, IPPROTO_TCP), IS(2, TCP_CONGESTION) } },
+};
+
+static bool add_allowed_calls(scmp_filter_ctx filter)
+{
+    for (size_t i = 0; i < sizeof ALWAYS / sizeof *ALWAYS; i++)
+        if (seccomp_rule_add(filter, SCMP_ACT_ALLOW, ALWAYS[i], 0) != 0)
+            return false;
+    for (size_t i = 0; i < sizeof CONDITIONAL / sizeof *CONDITIONAL; i++)
+        if (seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, CONDITIONAL[i].call,
+                                   CONDITIONAL[i].count, CONDITIONAL[i].conditions) != 0)
+            return false;
+    return true;
+}
+
+/* libcurl 7.88 calls connect() on a socket that is connected already, so that call returns 0
+ * without being made. It must never be allowed: it can move a socket to another server. */
+static bool load_filter(bool restricts)
+{
+    scmp_filter_ctx filter = seccomp_init(restricts ? SCMP_ACT_ERRNO(EACCES) : SCMP_ACT_ALLOW);
+    bool loaded = filter != NULL && (!restricts || add_allowed_calls(filter)) &&
+                  seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), SCMP_SYS(connect), 0) == 0 &&
+                  seccomp_attr_set(filter, SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_KILL_PROCESS) == 0 &&
+                  seccomp_attr_set(filter, SCMP_FLTATR_CTL_TSYNC, 1) == 0 &&
+                  seccomp_load(filter) == 0;
+
+    seccomp_release(filter);
+    return loaded;
+}
+
+static bool limit_memory(void)
+{
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_AS, &limit) != 0)
+        return false;
+    if (limit.rlim_cur > SL_SANDBOX_MEMORY_MAX)
+        limit.rlim_cur = SL_SANDBOX_MEMORY_MAX;
+    limit.rlim_max = limit.rlim_cur;
+    return setrlimit(RLIMIT_AS, &limit) == 0;
+}
+
+bool sl_sandbox_enter(void)
+{
+    const struct sl_os *os = sl_os_real();
+
+    if (SL_SANITIZED) /* sanitizers need files, threads and terabytes of address space */
+        return load_filter(false);
+    return os->no_dumps(os->self) == 0 && limit_memory() && sl_landlock_restrict(NULL, 0) &&
+           load_filter(true);
+}

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Makes a message from a sandboxed process safe to show. That process may have been taken over.
+ */
+#pragma once
+
+#include "base/bytes.h"
+
+/* Escapes `text` line by line, indents every line after the first, and truncates the result to
+ * `size` bytes with its NUL. The caller must put the sender's name before it. Returns false if the
+ * text imitates the verdict "safe to format". */
+bool sl_untrusted_text(struct sl_view text, char *ret, size_t size);
