@@ -99,6 +99,7 @@ struct sl_os_start {         /* how to start a program */
     bool passes;             /* it inherits `pass` as descriptor 3, and no other descriptors */
     int pass;
     bool no_environment; /* it inherits no environment variables; Linux only */
+    bool own_session;    /* it has no controlling terminal; Linux only */
 };
 
 struct sl_os_child { /* a child process */

@@ -45,8 +45,9 @@ static int give(posix_spawn_file_actions_t *files, int fd, int to)
 }
 
 /* What we ignore or hold back it would ignore for ever. */
-static int lead(posix_spawnattr_t *how)
+static int lead(posix_spawnattr_t *how, bool own_session)
 {
+    const short group = own_session ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
     sigset_t none, all;
 
     (void)sigemptyset(&none);
@@ -57,7 +58,7 @@ static int lead(posix_spawnattr_t *how)
     if (rc == 0)
         rc = posix_spawnattr_setpgroup(how, 0);
     return rc != 0 ? rc
-                   : posix_spawnattr_setflags(how, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK |
+                   : posix_spawnattr_setflags(how, group | POSIX_SPAWN_SETSIGMASK |
                                                        POSIX_SPAWN_SETSIGDEF);
 }
 
@@ -139,7 +140,7 @@ static int start_with(const struct sl_os_start *how, int in, int out, int said, 
     if (rc == 0 && (rc = posix_spawnattr_init(&attributes)) != 0)
         (void)posix_spawn_file_actions_destroy(&files);
     if (rc == 0) {
-        rc = lead(&attributes);
+        rc = lead(&attributes, how->own_session);
         rc = rc == 0 ? give(&files, in, 0) : rc;
         rc = rc == 0 ? give(&files, out, 1) : rc;
         rc = rc == 0 && (how->quiet || how->says) ? give(&files, said, 2) : rc;

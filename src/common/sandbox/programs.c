@@ -97,7 +97,8 @@ sl_rc sl_helper_start(const char *program, int type, struct sl_child *child, str
                                      .quiet = true,
                                      .passes = true,
                                      .pass = theirs.fd,
-                                     .no_environment = true };
+                                     .no_environment = true,
+                                     .own_session = true };
     return sl_child_start(sl_os_real(), &how, child) == 0
                ? SL_OK
                : sl_helper_not_started(program, errno, err);

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A client of the dialler: one network process, with the workers that run for it.
+ */
+#pragma once
+
+#include <poll.h>
+
+#include "sandbox/dialler_protocol.h"
+#include "sandbox/programs.h"
+
+#define SL_DIAL_CLIENT_EVENTS 3u
+
+struct sl_dial_client;
+
+/* Starts the network process with a copy of `calls`. Returns an errno value, or 0 and takes
+ * *reports. */
+int sl_dial_client_start(const struct sl_helper_command *program,
+                         const struct sl_dial_target *target, int calls, struct sl_fd *reports,
+                         struct sl_dial_client **ret);
+/* Kills and reaps its processes, and then closes the socket for reports. */
+void sl_dial_client_free(struct sl_dial_client *client);
+
+/* Call these before and after poll(). The second returns false if the client must be freed: the
+ * main process has finished with it, or the network process has ended or broken the protocol. */
+void sl_dial_client_watch(const struct sl_dial_client *client,
+                          struct pollfd events[SL_DIAL_CLIENT_EVENTS]);
+bool sl_dial_client_serve(struct sl_dial_client *client,
+                          const struct pollfd events[SL_DIAL_CLIENT_EVENTS]);

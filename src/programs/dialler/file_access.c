@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lists the files that the resolver needs, and that a network process needs while it starts.
+ */
+#include "dialler/file_access.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/certificate_bundles.h"
+#include "sandbox/confine.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* A Landlock rule follows one inode, and resolv.conf is replaced when the laptop joins another
+ * network. So its folder is allowed, unless that is a top folder like /run, where cards appear. */
+static void find_resolver_settings(char ret[PATH_MAX])
+{
+    if (realpath("/etc/resolv.conf", ret) == NULL)
+        ret[0] = '\0';
+    else if (strchr(ret + 1, '/') != NULL && strchr(ret + 1, '/') != strrchr(ret, '/'))
+        *strrchr(ret, '/') = '\0';
+}
+
+bool sl_dial_restrict_files(const struct sl_helper_command *network_program)
+{
+    const struct sl_layout *layout = &network_program->layout;
+    char resolver_settings[PATH_MAX];
+
+    if (SL_SANITIZED) /* sanitizers read /proc and write logs */
+        return true;
+    find_resolver_settings(resolver_settings);
+    const struct sl_landlock_path paths[] = {
+        { .path = "/usr" },
+        { .path = "/etc" },
+        { .path = "/etc/hosts" }, /* these two may be links that lead out of /etc */
+        { .path = "/etc/nsswitch.conf" },
+        { .path = resolver_settings },
+        { .path = "/run/NetworkManager" }, /* for a resolv.conf that does not exist yet */
+        { .path = layout->catalogues },
+        { .path = layout->locale },
+        { .path = "/lib", .run = true }, /* the dynamic loader is in one of these two */
+        { .path = "/lib64", .run = true },
+        { .path = network_program->path, .run = true },
+        /* The whole folder, because an upgrade replaces the program. */
+        { .path = layout->loader[0] != '\0' ? layout->helpers : sl_installed_helpers, .run = true },
+    };
+    struct sl_landlock_path allowed[COUNT(paths) + COUNT(SL_CERTIFICATE_BUNDLES)] = { 0 };
+
+    memcpy(allowed, paths, sizeof paths);
+    for (size_t i = 0; i < COUNT(SL_CERTIFICATE_BUNDLES); i++)
+        allowed[COUNT(paths) + i].path = SL_CERTIFICATE_BUNDLES[i];
+    return sl_landlock_restrict(allowed, COUNT(allowed));
+}

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+helper_programs += {'safelight-dial': 'dialler'}
+sources = files(
+  'children.c',
+  'client.c',
+  'connect.c',
+  'file_access.c',
+  'resolve.c',
+)
