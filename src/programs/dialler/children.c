@@ -89,17 +89,17 @@ int sl_dial_program_start(const struct sl_helper_command *program, int pass,
     return error;
 }
 
-int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, int pass,
-                         unsigned ms, struct sl_dial_child *ret)
+int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, unsigned ms,
+                         struct sl_dial_child *ret)
 {
     const struct itimerval limit = { .it_value = { ms / 1000, (suseconds_t)(ms % 1000) * 1000 } };
-    const pid_t pid = fork_child(pass, -1, ret);
+    const pid_t pid = fork_child(-1, -1, ret);
 
     if (pid != 0)
         return pid < 0 ? errno : 0;
     /* SIGALRM ends the worker. Nothing else can interrupt getaddrinfo(). */
     if (setitimer(ITIMER_REAL, &limit, NULL) == 0)
-        task(target, pass < 0 ? -1 : SL_HELPER_SOCKET);
+        task(target);
     _exit(EXIT_SUCCESS);
 }
 

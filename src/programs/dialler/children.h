@@ -12,15 +12,14 @@ struct sl_dial_child {
     struct sl_fd socket; /* our end of its SL_DIALLER_SOCKET */
 };
 
-/* The task of a worker. `passed` is its copy of the descriptor that it was started with. */
-typedef void sl_dial_task(const struct sl_dial_target *target, int passed);
+typedef void sl_dial_task(const struct sl_dial_target *target);
 
-/* These return 0 or an errno value. Apart from 0 to 2, the child has only SL_DIALLER_SOCKET and a
- * copy of `pass`, which may be -1 for a worker. A worker is killed after `ms`, which is above 0. */
+/* These return 0 or an errno value. Apart from 0 to 2, a worker has only SL_DIALLER_SOCKET. A
+ * program also has `pass` as SL_HELPER_SOCKET. A worker is killed after `ms`, which is above 0. */
 int sl_dial_program_start(const struct sl_helper_command *program, int pass,
                           struct sl_dial_child *ret);
-int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, int pass,
-                         unsigned ms, struct sl_dial_child *ret);
+int sl_dial_worker_start(sl_dial_task *task, const struct sl_dial_target *target, unsigned ms,
+                         struct sl_dial_child *ret);
 
 /* Kills and reaps the child, if there is one. Returns true if its time had run out. */
 bool sl_dial_child_stop(struct sl_dial_child *child);

@@ -8,17 +8,20 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "dialler/agent_relay.h"
 #include "dialler/children.h"
 #include "dialler/connect.h"
 #include "sandbox/sockets.h"
 
-enum { REPORTS, NETWORK, CONNECTOR }; /* indexes of events */
+enum { REPORTS, NETWORK, WORKER }; /* indexes of events */
 
 struct sl_dial_client {
     struct sl_dial_target target;
     struct sl_fd reports;
     struct sl_dial_report last_report;
-    struct sl_dial_child network, connector;
+    struct sl_dial_child network, worker;
+    enum { IDLE, CONNECTING, REACHING_AGENT, RELAYING } state; /* of the worker */
+    uint64_t login_end_ms; /* until then the agent may be requested, once */
 };
 
 static bool is_valid(const struct sl_dial_target *target)
@@ -52,7 +55,7 @@ int sl_dial_client_start(const struct sl_helper_command *program,
 void sl_dial_client_free(struct sl_dial_client *client)
 {
     (void)sl_dial_child_stop(&client->network);
-    (void)sl_dial_child_stop(&client->connector);
+    (void)sl_dial_child_stop(&client->worker);
     sl_fd_clear(&client->reports);
     free(client);
 }
@@ -65,7 +68,7 @@ static bool send_answer(int to, int error, int fd)
     return sl_packet_send(to, &answer, sizeof answer, &fd, error == 0 ? 1 : 0);
 }
 
-static void connect_in_worker(const struct sl_dial_target *target, int)
+static void connect_in_worker(const struct sl_dial_target *target)
 {
     struct sl_dial_addresses addresses;
     int connection = -1;
@@ -76,16 +79,61 @@ static void connect_in_worker(const struct sl_dial_target *target, int)
     (void)send_answer(SL_DIALLER_SOCKET, error, connection);
 }
 
-static bool start_connecting(struct sl_dial_client *client, unsigned ms)
+static void relay_in_worker(const struct sl_dial_target *target)
 {
-    int error = EPERM;
+    SL_AUTO_FD agent = { .fd = -1 };
+    SL_AUTO_FD ours = { .fd = -1 };
+    SL_AUTO_FD theirs = { .fd = -1 };
 
+    int error = sl_agent_connect(target->agent, &agent);
+    if (error == 0 && !sl_socket_pair(SOCK_STREAM, &ours, &theirs))
+        error = errno;
+    if (!send_answer(SL_DIALLER_SOCKET, error, theirs.fd) || error != 0)
+        return;
+    sl_fd_clear(&theirs);
+    sl_agent_relay(ours.fd, agent.fd, target->user);
+}
+
+static uint64_t now_ms(void)
+{
+    const struct sl_os *os = sl_os_real();
+
+    return os->monotonic_ns(os->self) / 1000000;
+}
+
+/* Returns true if the worker's time had run out. */
+static bool stop_worker(struct sl_dial_client *client)
+{
+    client->state = IDLE;
+    return sl_dial_child_stop(&client->worker);
+}
+
+static int start_connecting(struct sl_dial_client *client, unsigned ms)
+{
+    if (client->target.host[0] == '\0')
+        return EPERM;
     if (ms == 0 || ms > SL_DIAL_MS_MAX)
         ms = SL_DIAL_MS_MAX;
-    if (client->target.host[0] != '\0')
-        error =
-            sl_dial_worker_start(connect_in_worker, &client->target, -1, ms, &client->connector);
-    return error == 0 || send_answer(client->network.socket.fd, error, -1);
+    (void)stop_worker(client); /* the previous connection's login is over */
+    client->login_end_ms = 0;
+    const int error = sl_dial_worker_start(connect_in_worker, &client->target, ms, &client->worker);
+    if (error == 0)
+        client->state = CONNECTING;
+    return error;
+}
+
+static int start_relay(struct sl_dial_client *client)
+{
+    const uint64_t now = now_ms();
+
+    if (client->target.agent[0] == '\0' || now >= client->login_end_ms)
+        return EPERM;
+    const unsigned ms = (unsigned)(client->login_end_ms - now);
+    client->login_end_ms = 0;
+    const int error = sl_dial_worker_start(relay_in_worker, &client->target, ms, &client->worker);
+    if (error == 0)
+        client->state = REACHING_AGENT;
+    return error;
 }
 
 /* The main process counts independent copies by address, so it must learn of every address. */
@@ -102,31 +150,37 @@ static int report_connection(struct sl_dial_client *client, int connection)
     return 0;
 }
 
-static bool finish_connecting(struct sl_dial_client *client)
+static bool forward_answer(struct sl_dial_client *client)
 {
-    SL_AUTO_FD connection = { sl_os_real(), -1 };
-    struct sl_dial_answer result;
+    SL_AUTO_FD stream = { sl_os_real(), -1 };
+    struct sl_dial_answer answer;
 
-    const bool answered =
-        sl_packet_receive(client->connector.socket.fd, &result, sizeof result, &connection.fd, 1);
-    const bool timed_out = sl_dial_child_stop(&client->connector);
-    if (!answered)
-        result.error = timed_out ? ETIMEDOUT : ECONNABORTED;
-    if (result.error == 0)
-        result.error = report_connection(client, connection.fd);
-    return send_answer(client->network.socket.fd, result.error, connection.fd);
+    if (!sl_packet_receive(client->worker.socket.fd, &answer, sizeof answer, &stream.fd, 1)) {
+        answer.error = stop_worker(client) ? ETIMEDOUT : ECONNABORTED;
+    } else if (answer.error != 0) {
+        (void)stop_worker(client);
+    } else if (client->state == REACHING_AGENT) {
+        client->state = RELAYING;
+    } else {
+        (void)stop_worker(client);
+        answer.error = report_connection(client, stream.fd);
+        if (answer.error == 0)
+            client->login_end_ms = now_ms() + SL_DIAL_LOGIN_MS;
+    }
+    return send_answer(client->network.socket.fd, answer.error, stream.fd);
 }
 
 static bool serve_request(struct sl_dial_client *client)
 {
     struct sl_dial_request request;
 
-    if (!sl_packet_receive(client->network.socket.fd, &request, sizeof request, NULL, 0) ||
-        client->connector.pid != 0)
+    if (client->state == CONNECTING || client->state == REACHING_AGENT ||
+        !sl_packet_receive(client->network.socket.fd, &request, sizeof request, NULL, 0) ||
+        (request.want != SL_DIAL_CONNECTION && request.want != SL_DIAL_AGENT))
         return false;
-    if (request.want == SL_DIAL_CONNECTION)
-        return start_connecting(client, request.timeout_ms);
-    return request.want == SL_DIAL_AGENT && send_answer(client->network.socket.fd, EPERM, -1);
+    const int error = request.want == SL_DIAL_AGENT ? start_relay(client)
+                                                    : start_connecting(client, request.timeout_ms);
+    return error == 0 || send_answer(client->network.socket.fd, error, -1);
 }
 
 static struct pollfd watch_child(const struct sl_dial_child *child)
@@ -139,7 +193,7 @@ void sl_dial_client_watch(const struct sl_dial_client *client,
 {
     events[REPORTS] = (struct pollfd){ .fd = client->reports.fd, .events = POLLRDHUP };
     events[NETWORK] = watch_child(&client->network);
-    events[CONNECTOR] = watch_child(&client->connector);
+    events[WORKER] = watch_child(&client->worker);
 }
 
 bool sl_dial_client_serve(struct sl_dial_client *client,
@@ -149,5 +203,10 @@ bool sl_dial_client_serve(struct sl_dial_client *client,
         return false;
     if (events[NETWORK].revents != 0)
         return serve_request(client);
-    return events[CONNECTOR].revents == 0 || finish_connecting(client);
+    if (events[WORKER].revents == 0)
+        return true;
+    if (client->state != RELAYING)
+        return forward_answer(client);
+    (void)stop_worker(client);
+    return true;
 }

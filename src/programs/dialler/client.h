@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A client of the dialler: one network process, with the workers that run for it.
+ * A client of the dialler: one network process, with the worker that runs for it.
  */
 #pragma once
 
