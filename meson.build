@@ -83,6 +83,12 @@ foreach line : fs.read('tools/modules.txt').split('\n')
                        dependencies: below)
   module_dep += { module: declare_dependency(link_with: lib,
     include_directories: headers, dependencies: below) }
+endforeach
+
+# Some tests run the clients in their own process (tests/fake/same_thread_transport.h).
+test_dep = module_dep + {'keeper': module_dep['client'],
+                         'api': [module_dep['api'], module_dep['client']]}
+foreach module, libraries : test_dep
   if fs.exists('tests' / module / 'meson.build')
     # That file sets these lists of test_<name>.c. CONTRIBUTING.md describes the suites.
     unit_tests = [] # fast: in ./check --quick, in ./check, and again under ASan
@@ -105,7 +111,7 @@ foreach line : fs.read('tools/modules.txt').split('\n')
     foreach name, suites : suites_of
       simulator = name in fault_tests or (name in long_tests and name in unfilled)
       exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
-        include_directories: ['tests'], dependencies: module_dep[module],
+        include_directories: ['tests'], dependencies: libraries,
         c_args: simulator ? [] : unoptimised)
       test_programs += { module + ' ' + name: exe }
       # The first tier has run the fault simulator's first worlds.

@@ -20,7 +20,7 @@ LEFT_OUT = re.compile(r"""
   | /base/os_(real|programs|storage|volumes)\.c
   | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
              |rsa|timestamp|tls_pin)\.c
-  | /card/xxh128_avx2\.c | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
+  | /card/xxh128_avx2\.c | /keeper/(remote_|server_test|tls_trust)
   | /cli/rehearse_disks\.c | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
              libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]

@@ -21,7 +21,7 @@ PROGRAMS = {"safelight.exe": "windows/main.c",
 LEFT_OUT = re.compile(r"""
     /(sandbox|dialler|network|client)/ | /base/locale_folder\.c
   | /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
-  | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
+  | /keeper/(remote_|server_test|tls_trust)
   | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c
   | /httpd/peer_user\.c | /web/(browser_start|system)\.c
   | /disktest/probes_linux\.c

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Our daemon (keepd/) and its keeper (keeper/keep_client.c) in one process, with no network between
+ * Our daemon (keepd/) and its keeper (client/keep_client.c) in one process, with no network between
  * them: a request of sl_net_ask() goes straight to the daemon's own handler. So its rules hold in a
  * test that has nothing real beneath it (machine.h). The address keep://10.0.0.N leads to the
  * daemon whose folder is "/keepers/N"; it starts when it is first asked.
@@ -10,6 +10,7 @@
 #pragma once
 
 #include "check.h"
+#include "fake/same_thread_transport.h"
 #include "format/keep_protocol.h"
 #include "keepd/keepd.h"
 #include "net/net.h"

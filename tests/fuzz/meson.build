@@ -11,12 +11,12 @@ foreach target : fuzz_targets
   source = '..' / module / 'fuzz_' + name + '.c'
   corpus = meson.project_source_root() / 'tests' / module / 'corpus_' + name
   exe = executable('replay_' + module + '_' + name, source, link_whole: replay,
-    include_directories: ['..'], dependencies: [start, module_dep[module]], c_args: unoptimised)
+    include_directories: ['..'], dependencies: [start, test_dep[module]], c_args: unoptimised)
   test('replay ' + module + ' ' + name, exe, args: [corpus], suite: 'asan',
     protocol: 'tap', timeout: 120)
   if get_option('fuzz')
     exe = executable('fuzz_' + module + '_' + name, source, include_directories: ['..'],
-      dependencies: [start, module_dep[module]], link_args: ['-fsanitize=fuzzer'])
+      dependencies: [start, test_dep[module]], link_args: ['-fsanitize=fuzzer'])
     test('libfuzzer ' + module + ' ' + name, exe, suite: 'libfuzzer', timeout: 120,
       args: ['-runs=0', '-rss_limit_mb=2048', '-timeout=20', corpus])
   endif

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/dav_multistatus.h"
 #include "fuzz/fuzz.h"
-#include "keeper/dav_multistatus.h"
 
 static sl_rc note(void *who, const struct sl_dav_thing *thing, struct sl_err *err)
 {

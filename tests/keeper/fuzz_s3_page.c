@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "client/s3.h"
 #include "fuzz/fuzz.h"
-#include "keeper/s3.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

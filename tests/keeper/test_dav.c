@@ -7,6 +7,7 @@
 
 #include <signal.h>
 
+#include "fake/same_thread_transport.h"
 #include "keeper/tls_trust.h"
 #include "keeper/with_apache.h"
 

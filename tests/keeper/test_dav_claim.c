@@ -7,6 +7,7 @@
 #include "keeper/objects.h"
 
 #include "check.h"
+#include "fake/same_thread_transport.h"
 #include "fake/server.h"
 #include "fake/still_clock.h"
 #include "net/net.h"

@@ -3,7 +3,7 @@
  * What WebDAV servers say of their things, in the forms in which Apache, nginx and Nextcloud say
  * it, and in some that no server should.
  */
-#include "keeper/dav_multistatus.h"
+#include "client/dav_multistatus.h"
 
 #include "check.h"
 

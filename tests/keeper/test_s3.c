@@ -5,6 +5,7 @@
  */
 #include <signal.h>
 
+#include "fake/same_thread_transport.h"
 #include "keeper/s3_server.h"
 
 static char dir[FOLDER_TEXT];

@@ -3,7 +3,7 @@
  * Signatures, compared with those of an independent signer (botocore, by s3_botocore.py) over
  * requests with everything that has to be escaped, sorted or trimmed.
  */
-#include "keeper/s3_sign.h"
+#include "client/s3_sign.h"
 
 #include "check.h"
 #include "fake/folder.h"

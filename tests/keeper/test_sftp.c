@@ -13,6 +13,7 @@
 #include <sys/socket.h>
 
 #include "check.h"
+#include "fake/same_thread_transport.h"
 #include "fake/server.h"
 #include "keeper/with_sshd.h"
 #include "net/net.h"

@@ -4,6 +4,7 @@
  */
 #include <signal.h>
 
+#include "fake/same_thread_transport.h"
 #include "fake/still_clock.h"
 #include "keeper/objects.h"
 #include "keeper/with_sshd.h"

@@ -6,6 +6,7 @@
 #include "keeper/objects.h"
 
 #include "check.h"
+#include "fake/same_thread_transport.h"
 #include "keeper/with_sshd.h"
 #include "net/net.h"
 

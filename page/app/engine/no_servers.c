@@ -8,8 +8,8 @@
 #include <stdlib.h>
 
 #include "keeper/internal.h"
+#include "keeper/remote_requests.h"
 #include "keeper/server_test.h"
-#include "ssh/ssh.h"
 
 static sl_rc open_remote(struct sl_keeper *, const struct sl_keeper_at *, struct sl_err *err)
 {
@@ -40,13 +40,13 @@ sl_rc sl_server_test(const struct sl_keeper_at *, struct sl_pasted *, struct sl_
     return sl_no_servers(SL_E_REFUSED, err);
 }
 
-sl_rc sl_ssh_shorten(struct sl_view, struct sl_view, struct sl_secret **, struct sl_err *err)
+sl_rc sl_remote_shorten_key(struct sl_view, struct sl_view, struct sl_secret **, struct sl_err *err)
 {
     return sl_no_servers(SL_E_REFUSED, err);
 }
 
-sl_rc sl_ssh_known_key(struct sl_view, const char *, unsigned, char[SL_SSH_PIN_TEXT],
-                       struct sl_err *err)
+sl_rc sl_remote_known_key(struct sl_view, const char *, char[SL_FINGERPRINT_TEXT],
+                          struct sl_err *err)
 {
     return sl_no_servers(SL_E_REFUSED, err);
 }

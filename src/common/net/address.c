@@ -209,6 +209,12 @@ bool sl_url_escape(struct sl_view in, bool slash, char *ret, size_t room)
     return true;
 }
 
+void sl_net_key_text(const uint8_t sha256[SL_NET_FINGERPRINT], char ret[SL_NET_KEY_TEXT])
+{
+    sl_hex_write((struct sl_view){ sha256, SL_NET_KEY_TEXT / 2 }, ret);
+    ret[SL_NET_KEY_TEXT - 1] = '\0';
+}
+
 /* ---- the proxy ---- */
 
 static bool is_address(const char *host)
@@ -267,11 +273,22 @@ sl_rc sl_net_proxy_read(const char *proxy, struct sl_net_proxy *ret, struct sl_e
     return SL_OK;
 }
 
-sl_rc sl_net_proxy_check(const char *proxy, struct sl_err *err)
+sl_rc sl_net_proxy_address(const char *proxy, struct sl_url *ret, struct sl_err *err)
 {
     struct sl_net_proxy p = { 0 };
     sl_rc rc = sl_net_proxy_read(proxy, &p, err);
 
+    if (rc == SL_OK) {
+        memcpy(ret->host, p.host, sizeof p.host);
+        ret->port = p.port;
+    }
     sl_wipe(&p, sizeof p);
     return rc;
+}
+
+sl_rc sl_net_proxy_check(const char *proxy, struct sl_err *err)
+{
+    struct sl_url unused;
+
+    return sl_net_proxy_address(proxy, &unused, err);
 }

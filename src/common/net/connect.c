@@ -25,7 +25,7 @@ static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err 
     n->stream = NULL;
     n->handed_over = false;
     n->woke_ns = sl_net_woke_ns(n->os, n->rules);
-    SL_TRY(sl_net_dialler(n, &n->stream, err));
+    SL_TRY(sl_net_curl_new(n, &n->stream, err));
     curl = n->stream;
     if (!sl_net_trip_begin(n, curl, NULL) || !SET(CURLOPT_URL, url) ||
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) || /* or it is closed */

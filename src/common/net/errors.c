@@ -9,6 +9,7 @@
 #include "base/certificate_bundles.h"
 #include "base/message.h"
 #include "net/internal.h"
+#include "sandbox/dialler_protocol.h"
 
 #define X509_NONE      1 /* UNSPECIFIED: what libcurl begins with */
 #define X509_NOT_YET   9 /* numbers of openssl/x509_vfy.h, as CURLINFO_SSL_VERIFYRESULT has them */
@@ -130,9 +131,10 @@ static sl_rc no_authority(struct sl_net *n, struct sl_err *err)
 
 static sl_rc no_connection(struct sl_net *n, CURL *curl, struct sl_err *err)
 {
-    long system = 0;
+    long system = n->trip.dial_error;
 
-    (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &system);
+    if (system == 0)
+        (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &system);
     if (n->proxied)
         return sl_fail(err, SL_E_RETRY,
                        _("the network proxy is unreachable, so '%s' was not contacted: Safelight "
@@ -187,6 +189,13 @@ static sl_rc timed_out(struct sl_net *n, struct sl_err *err)
                    (sl_net_connect_ms(n) + 999) / 1000);
 }
 
+static CURLcode code_of_dial_error(int error)
+{
+    return error == SL_DIAL_UNKNOWN_HOST ? CURLE_COULDNT_RESOLVE_HOST
+           : error == ETIMEDOUT          ? CURLE_OPERATION_TIMEDOUT
+                                         : CURLE_COULDNT_CONNECT;
+}
+
 sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err *err)
 {
     if (n->trip.end != SL_NET_ON)
@@ -200,7 +209,7 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
               "accepts it with the same address:\n"
               "  safelight keeper move NAME PLACE,pin=..."),
             n->where);
-    switch (code) {
+    switch (n->trip.dial_error != 0 ? code_of_dial_error(n->trip.dial_error) : code) {
     case CURLE_COULDNT_RESOLVE_HOST:
         return sl_fail(
             err, SL_E_RETRY,

@@ -12,12 +12,11 @@
 
 #include "base/base64.h"
 #include "base/certificate_bundles.h"
-#include "base/hex.h"
 #include "base/message.h"
 #include "net/internal.h"
 
 /* libcurl counts who started it, under its own lock; it is never ended. */
-static sl_rc start(struct sl_err *err)
+sl_rc sl_net_start(struct sl_err *err)
 {
     static bool started;
 
@@ -31,7 +30,7 @@ static sl_rc start(struct sl_err *err)
     return SL_OK;
 }
 
-/* Every socket is made here. With a proxy: towards it, or not at all. */
+/* Outside a sandbox, every socket is made here. With a proxy: towards it, or not at all. */
 static curl_socket_t open_socket(void *who, curlsocktype purpose, struct curl_sockaddr *to)
 {
     struct sl_net *n = who;
@@ -74,7 +73,7 @@ static CURLcode prepare_tls(CURL *curl, void *ssl_ctx, void *who)
     return CURLE_OK;
 }
 
-static const char *system_certificates(const struct sl_os *os)
+const char *sl_net_system_certificates(const struct sl_os *os)
 {
     for (size_t i = 0; i < SL_CERTIFICATE_BUNDLE_COUNT; i++) {
         const char *path = SL_CERTIFICATE_BUNDLES[i];
@@ -88,14 +87,16 @@ static const char *system_certificates(const struct sl_os *os)
 static bool set_tls(struct sl_net *n, CURL *curl)
 {
     const struct sl_net_trust *t = &n->trust;
-    struct curl_blob ca = { .data = (void *)(uintptr_t)t->ca.at, .len = t->ca.len };
+    const struct sl_net_sandbox *sandbox = n->rules->sandbox;
+    const struct sl_view pem = t->ca.len == 0 && sandbox != NULL ? sandbox->roots : t->ca;
+    struct curl_blob ca = { .data = (void *)(uintptr_t)pem.at, .len = pem.len };
     bool asks = !t->has_pin; /* with a pin the certificate itself is compared, in crypto/ */
 
     return SET(CURLOPT_SSLVERSION, (long)CURL_SSLVERSION_TLSv1_2) &&
            SET(CURLOPT_SSL_CTX_FUNCTION, prepare_tls) && SET(CURLOPT_SSL_CTX_DATA, n) &&
            SET(CURLOPT_SSL_VERIFYPEER, asks ? 1L : 0L) &&
            SET(CURLOPT_SSL_VERIFYHOST, asks ? 2L : 0L) && SET(CURLOPT_CAPATH, NULL) &&
-           SET(CURLOPT_CAINFO, asks && ca.len == 0 ? system_certificates(n->os) : NULL) &&
+           SET(CURLOPT_CAINFO, asks && ca.len == 0 ? sl_net_system_certificates(n->os) : NULL) &&
            (ca.len == 0 || !asks || SET(CURLOPT_CAINFO_BLOB, &ca));
 }
 
@@ -138,13 +139,14 @@ static bool set_all(struct sl_net *n, CURL *curl)
            SET(CURLOPT_TCP_NODELAY, 1L) && SET(CURLOPT_TCP_KEEPALIVE, 1L) &&
            SET(CURLOPT_MAXCONNECTS, 1L) && SET(CURLOPT_FORBID_REUSE, n->rules->brief ? 1L : 0L) &&
            SET(CURLOPT_BUFFERSIZE, (long)sl_net_gulp(n, false)) &&
-           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(n)) &&
+           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(n->rules)) &&
            SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, open_socket) &&
            SET(CURLOPT_OPENSOCKETDATA, n) && SET(CURLOPT_ERRORBUFFER, n->said) &&
-           set_proxy(n, curl) && set_tls(n, curl) && set_key_pin(n, curl);
+           set_proxy(n, curl) && set_tls(n, curl) && set_key_pin(n, curl) &&
+           (n->rules->sandbox == NULL || sl_net_use_dialler(n, curl));
 }
 
-sl_rc sl_net_dialler(struct sl_net *n, CURL **ret, struct sl_err *err)
+sl_rc sl_net_curl_new(struct sl_net *n, CURL **ret, struct sl_err *err)
 {
     CURL *curl = curl_easy_init();
 
@@ -161,10 +163,7 @@ static sl_rc judge_rules(struct sl_net *n, struct sl_err *err)
     const struct sl_net_rules *rules = n->rules;
     struct sl_net_proxy p = { 0 };
 
-    if ((rules->up_bytes_s != 0 || rules->down_bytes_s != 0) && rules->pace == NULL)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("internal error: a network speed limit was set, but nothing counts the bytes sent"));
+    SL_TRY(sl_net_pace_check(rules, err));
     if (n->trust.ca.len > SL_NET_CA_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the certificates of a certificate authority must be at most %u bytes"),
@@ -180,7 +179,7 @@ static sl_rc judge_rules(struct sl_net *n, struct sl_err *err)
 sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
                  const struct sl_net_trust *trust, struct sl_net **ret, struct sl_err *err)
 {
-    SL_TRY(start(err));
+    SL_TRY(sl_net_start(err));
     SL_AUTO_FREE(net) *n = calloc(1, sizeof *n);
     if (n == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
@@ -193,7 +192,7 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
     n->pin.is_set = n->trust.has_pin;
     memcpy(n->pin.want, n->trust.pin, sizeof n->pin.want);
     SL_TRY(judge_rules(n, err));
-    SL_TRY(sl_net_dialler(n, &n->asks, err));
+    SL_TRY(sl_net_curl_new(n, &n->asks, err));
     *ret = SL_TAKE(n);
     return SL_OK;
 }
@@ -207,37 +206,17 @@ void sl_net_free(struct sl_net *n)
     free(n);
 }
 
-/* Who dials one of this machine's own addresses comes from that same address, but for 127.0.1.1,
- * which Debian gives a machine's own name. */
 void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret)
 {
-    CURL *curl = n->stream != NULL ? n->stream : n->asks;
-    char *there = NULL, *here = NULL;
-    struct sl_url u = { 0 };
-
-    *ret = (struct sl_net_peer){ .own_key = n->trust.has_pin };
+    *ret = (struct sl_net_peer){ 0 };
     if (n->pin.shown)
         sl_net_key_text(n->pin.key, ret->key);
-    if (n->proxied || curl_easy_getinfo(curl, CURLINFO_PRIMARY_IP, &there) != CURLE_OK ||
-        curl_easy_getinfo(curl, CURLINFO_LOCAL_IP, &here) != CURLE_OK || there == NULL)
-        return;
-    (void)snprintf(ret->address, sizeof ret->address, "%s", there);
-    (void)snprintf(u.host, sizeof u.host, "%s", there);
-    ret->own_key = ret->own_key || sl_net_is_private(there);
-    ret->self =
-        there[0] != '\0' && ((here != NULL && strcmp(there, here) == 0) || sl_url_is_loopback(&u));
 }
 
 bool sl_net_certificate(const struct sl_net *n, uint8_t ret[SL_NET_FINGERPRINT])
 {
     memcpy(ret, n->pin.have, sizeof n->pin.have);
     return n->pin.hashed;
-}
-
-void sl_net_key_text(const uint8_t sha256[SL_SHA256_BYTES], char ret[SL_NET_KEY_TEXT])
-{
-    sl_hex_write((struct sl_view){ sha256, SL_NET_KEY_TEXT / 2 }, ret);
-    ret[SL_NET_KEY_TEXT - 1] = '\0';
 }
 
 unsigned sl_net_silence_ms(const struct sl_net *n)

@@ -51,6 +51,7 @@ struct sl_net_trip {
     uint64_t top_ns;  /* when the headers began; 0: not begun, or finished */
     uint64_t woke_ns; /* the latest sleep that these times account for */
     bool asked;
+    int dial_error; /* as in struct sl_dial_answer */
 };
 
 struct sl_net_proxy { /* a parsed network proxy URL */
@@ -86,7 +87,10 @@ struct sl_net {
 sl_rc sl_net_proxy_read(const char *proxy, struct sl_net_proxy *ret, struct sl_err *err);
 
 /* Creates a libcurl handle with the options common to all connections. */
-sl_rc sl_net_dialler(struct sl_net *n, CURL **ret, struct sl_err *err);
+sl_rc sl_net_curl_new(struct sl_net *n, CURL **ret, struct sl_err *err);
+
+/* Makes `curl` get its connections from safelight-dial. */
+bool sl_net_use_dialler(struct sl_net *n, CURL *curl);
 
 /* Begins an attempt and installs its callbacks on `curl`. */
 bool sl_net_trip_begin(struct sl_net *n, CURL *curl, const struct sl_net_request *q);
@@ -106,4 +110,4 @@ unsigned sl_net_connect_ms(const struct sl_net *n); /* timeout for establishing 
 bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint64_t ms);
 
 /* rate_limit.c: SL_NET_BUFFER_MAX or SL_NET_BUFFER_LOW */
-size_t sl_net_buffer_bytes(const struct sl_net *n);
+size_t sl_net_buffer_bytes(const struct sl_net_rules *rules);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Network client. Every connection that the program opens is opened here, with libcurl: HTTP(S) for
- * the keepers that use it, and raw TCP for SSH (ssh/). If a network proxy is set, no DNS lookup or
- * connection bypasses it: sl_net_new() validates the proxy, and each socket is checked again before
- * it is opened.
+ * Network client, with libcurl: HTTP(S) for the keepers that use it, and raw TCP for SSH (ssh/).
+ * Only the network process creates a struct sl_net; the main process uses the rules, the rate limit
+ * and the parser of addresses, which need no library. If a network proxy is set, no DNS lookup or
+ * connection bypasses it.
  *
  * A handle reuses its connections between requests and is for one thread. Messages contain no
  * password, token or query string. The caller adds the keeper's name.
@@ -47,6 +47,12 @@ struct sl_net_sleep {
     unsigned repeats;               /* atomic: freezes in a row, each soon after the one before */
 };
 
+/* What replaces sockets and files in the network process. */
+struct sl_net_sandbox {
+    int dialler;          /* see sandbox/dialler_protocol.h */
+    struct sl_view roots; /* the system's root certificates, PEM; empty: there are none */
+};
+
 /* Network settings, common to all keepers of a production and to all commands. */
 struct sl_net_rules {
     char proxy[SL_NET_PROXY_MAX + 1];  /* "": none; else socks5h://[name:password@]ADDRESS:PORT */
@@ -72,12 +78,22 @@ struct sl_net_rules {
      * acknowledged for `seconds`, and again every SL_NET_QUIET_MS. `where` is host:port. */
     void (*quiet)(void *who, const char *where, unsigned seconds);
     void *quiet_who;
+    /* Both are set in the network process. `pay` replaces `pace`, gets `who`, and behaves like
+     * sl_net_pay(). */
+    const struct sl_net_sandbox *sandbox;
+    bool (*pay)(void *who, bool up, size_t bytes);
 };
+
+struct sl_url;
 
 /* Validates a network proxy URL from the user; SL_E_USAGE explains what is wrong. Only socks5h is
  * accepted, because other kinds resolve host names locally. The host must be an IP address or
  * "localhost", because resolving a name would bypass the proxy. */
 sl_rc sl_net_proxy_check(const char *proxy, struct sl_err *err);
+/* Likewise, and sets the proxy's host and port in *ret. */
+sl_rc sl_net_proxy_address(const char *proxy, struct sl_url *ret, struct sl_err *err);
+/* Returns SL_E_USAGE for a rate limit that nothing enforces. */
+sl_rc sl_net_pace_check(const struct sl_net_rules *rules, struct sl_err *err);
 
 /* How the server's TLS certificate is verified. All zeros means the system's certificate
  * authorities. */
@@ -91,6 +107,11 @@ struct sl_net_trust {
 };
 
 struct sl_net;
+
+/* Initialises the libraries. sl_net_new() does this too, but a sandbox needs it done earlier. */
+sl_rc sl_net_start(struct sl_err *err);
+/* Returns the path of the system's root certificates, which may not exist. */
+const char *sl_net_system_certificates(const struct sl_os *os);
 
 /* Creates a handle. `os` and `rules` (may be NULL) must outlive it. Returns SL_E_USAGE for invalid
  * rules. The caller owns *ret. */
@@ -161,6 +182,9 @@ sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd,
  * it. */
 sl_rc sl_net_hand_over(struct sl_net *n, int fd, unsigned ms, struct sl_err *err);
 
+/* Returns a stream to the SSH agent for the login on this connection, or -1. The caller owns it. */
+int sl_net_agent(struct sl_net *n);
+
 /* Copies received, unread bytes from such a stream without consuming them. Never blocks. Returns
  * the count. */
 size_t sl_net_peek(int fd, uint8_t *to, size_t room);
@@ -172,17 +196,15 @@ size_t sl_net_peek(int fd, uint8_t *to, size_t room);
 size_t sl_net_gulp(const struct sl_net *n, bool up);
 sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held_ns,
                    struct sl_err *err);
+/* The same without a handle. sl_net_pay() needs a limit, and returns false if stopped. */
+size_t sl_net_gulp_of(const struct sl_net_rules *rules, bool up);
+bool sl_net_pay(const struct sl_os *os, const struct sl_net_rules *rules, bool up, size_t bytes);
 
 #define SL_NET_KEY_TEXT 17u /* 16 digits of a fingerprint, with NUL */
 
-/* The peer of this handle's last connection. */
+/* The peer of this handle's last connection. Only the dialler knows its address. */
 struct sl_net_peer {
-    char address[46];          /* "" before the first connection, and through a network proxy */
-    bool self;                 /* the peer is this machine, under any name */
     char key[SL_NET_KEY_TEXT]; /* fingerprint of its authenticated public key; "" without TLS */
-    /* the key is unique to this site: the certificate is pinned or the address is private. Hosting
-     * providers share one key among distant sites */
-    bool own_key;
 };
 void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret);
 /* Gets the SHA-256 of the last certificate presented, even a rejected one. False: none. */

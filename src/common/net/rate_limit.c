@@ -55,36 +55,43 @@ bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint6
     return false;
 }
 
-size_t sl_net_buffer_bytes(const struct sl_net *n)
+sl_rc sl_net_pace_check(const struct sl_net_rules *rules, struct sl_err *err)
 {
-    return n->rules->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
+    if ((rules->up_bytes_s != 0 || rules->down_bytes_s != 0) && rules->pace == NULL &&
+        rules->pay == NULL)
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("internal error: a network speed limit was set, but nothing counts the bytes sent"));
+    return SL_OK;
+}
+
+size_t sl_net_buffer_bytes(const struct sl_net_rules *rules)
+{
+    return rules->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
 }
 
 /* So few that no wait is long. */
-size_t sl_net_gulp(const struct sl_net *n, bool up)
+size_t sl_net_gulp_of(const struct sl_net_rules *rules, bool up)
 {
-    uint64_t bytes_s = up ? n->rules->up_bytes_s : n->rules->down_bytes_s;
+    uint64_t bytes_s = up ? rules->up_bytes_s : rules->down_bytes_s;
     uint64_t gulp = bytes_s / GULPS_PER_S;
 
-    if (bytes_s == 0 || gulp > sl_net_buffer_bytes(n))
-        return sl_net_buffer_bytes(n);
+    if (bytes_s == 0 || gulp > sl_net_buffer_bytes(rules))
+        return sl_net_buffer_bytes(rules);
     return gulp < GULP_MIN ? GULP_MIN : (size_t)gulp;
 }
 
-sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held_ns,
-                   struct sl_err *err)
+size_t sl_net_gulp(const struct sl_net *n, bool up)
 {
-    const struct sl_net_rules *rules = n->rules;
-    uint64_t rate = up ? rules->up_bytes_s : rules->down_bytes_s;
+    return sl_net_gulp_of(n->rules, up);
+}
 
-    *held_ns = 0;
-    if (bytes > 0)
-        sl_net_note_moved(n);
-    if (rate == 0 || bytes == 0)
-        return SL_OK;
+bool sl_net_pay(const struct sl_os *os, const struct sl_net_rules *rules, bool up, size_t bytes)
+{
+    uint64_t rate = up ? rules->up_bytes_s : rules->down_bytes_s;
     uint64_t *paid = up ? &rules->pace->up_ns : &rules->pace->down_ns;
     uint64_t cost = bytes / rate * NS_PER_S + bytes % rate * NS_PER_S / rate;
-    uint64_t began = n->os->monotonic_ns(n->os->self);
+    uint64_t began = os->monotonic_ns(os->self);
     uint64_t floor = began > BURST_NS ? began - BURST_NS : 0;
     uint64_t old = __atomic_load_n(paid, __ATOMIC_RELAXED), next;
 
@@ -92,9 +99,22 @@ sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held
         next = (old > floor ? old : floor) + cost;
     } while (
         !__atomic_compare_exchange_n(paid, &old, next, true, __ATOMIC_RELAXED, __ATOMIC_RELAXED));
-    if (next <= began)
+    return next <= began || sl_net_wait(os, rules, (next - began) / 1000000u);
+}
+
+sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held_ns,
+                   struct sl_err *err)
+{
+    const struct sl_net_rules *rules = n->rules;
+
+    *held_ns = 0;
+    if (bytes > 0)
+        sl_net_note_moved(n);
+    if ((up ? rules->up_bytes_s : rules->down_bytes_s) == 0 || bytes == 0)
         return SL_OK;
-    bool on = sl_net_wait(n->os, rules, (next - began) / 1000000u);
+    uint64_t began = n->os->monotonic_ns(n->os->self);
+    bool on = rules->pay != NULL ? rules->pay(rules->who, up, bytes)
+                                 : sl_net_pay(n->os, rules, up, bytes);
     *held_ns = n->os->monotonic_ns(n->os->self) - began;
     return on ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }

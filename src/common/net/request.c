@@ -204,7 +204,7 @@ static sl_rc drop_stale_connection(struct sl_net *n, struct sl_err *err)
 
     if (!sl_net_is_stale(n))
         return SL_OK;
-    SL_TRY(sl_net_dialler(n, &n->asks, err));
+    SL_TRY(sl_net_curl_new(n, &n->asks, err));
     curl_easy_cleanup(old);
     n->woke_ns = sl_net_woke_ns(n->os, n->rules);
     return SL_OK;

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * SSH client authentication with a private key from memory, a password, or the user's ssh agent.
- * The agent is reached over a local socket, and may block until the user confirms.
+ * The agent is reached through the dialler, and may block until the user confirms.
  */
 #include <string.h>
+#include <sys/socket.h>
 
 #include "base/message.h"
 #include "crypto/secret.h"
@@ -92,7 +93,7 @@ static sl_rc with_password(struct sl_ssh *s, const struct sl_ssh_at *at, bool *t
 }
 
 /* Whether an agent has keys is known before the server is asked about the first of them. */
-static sl_rc with_agent(struct sl_ssh *s, bool *taken, struct sl_err *err)
+static sl_rc offer_agent_keys(struct sl_ssh *s, bool *taken, struct sl_err *err)
 {
     int rc = ssh_userauth_agent(s->session, NULL);
 
@@ -104,6 +105,21 @@ static sl_rc with_agent(struct sl_ssh *s, bool *taken, struct sl_err *err)
     for (; rc == SSH_AUTH_AGAIN; rc = ssh_userauth_agent(s->session, NULL))
         SL_TRY(sl_ssh_wait(s, err));
     return come_to(s, rc, taken, err);
+}
+
+/* libssh closes the stream with the session. Shutting it down ends the relay after the login. */
+static sl_rc with_agent(struct sl_ssh *s, bool *taken, struct sl_err *err)
+{
+    const int agent = sl_net_agent(s->dial);
+
+    if (agent >= 0 && ssh_set_agent_socket(s->session, agent) != SSH_OK) {
+        (void)s->os->close(s->os->self, agent);
+        return sl_fail_memory(err);
+    }
+    sl_rc rc = offer_agent_keys(s, taken, err);
+    if (agent >= 0)
+        (void)shutdown(agent, SHUT_RDWR);
+    return rc;
 }
 
 static sl_rc show_all(struct sl_ssh *s, const struct sl_ssh_at *at, bool *taken, struct sl_err *err)

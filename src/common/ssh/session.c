@@ -281,7 +281,6 @@ void sl_ssh_free(struct sl_ssh *s)
 
 void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret)
 {
-    sl_net_peer_of(s->dial, ret);
     memcpy(ret->key, s->key, sizeof ret->key);
 }
 

@@ -43,7 +43,7 @@ struct sl_ssh_at {
     const char *host_key;       /* "ssh-ed25519 AAAA...", "SHA256:..."; "": not pinned */
     struct sl_view known_hosts; /* the text of a known_hosts file; empty: none */
     /* Client credentials: a private key (as in its file, or from sl_ssh_shorten()) or a password.
-     * With neither, the user's ssh agent is used, which libssh finds through SSH_AUTH_SOCK. */
+     * With neither, the user's ssh agent is used (sl_net_agent). */
     struct sl_view key, key_words, password;
 };
 

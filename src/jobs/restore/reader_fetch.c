@@ -404,7 +404,7 @@ static void answer(struct sl_looking *l, struct hand *h, struct look_ask *a)
     if (rc != SL_OK && sl_held_of(rc) == SL_HELD_LIES)
         sl_restore_record_damaged(l->in.journal, &load->pack->at, place);
     if (most > 0)
-        drop_handle(h); /* another's turn to connect */
+        sl_keeper_disconnect(h->keeper); /* another's turn to connect */
     sl_gate_lock(l->gate);
     l->at_work--;
     load->open--;

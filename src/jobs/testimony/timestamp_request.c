@@ -10,7 +10,7 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
-#include "net/net.h"
+#include "keeper/remote_requests.h"
 #include "testimony/internal.h"
 
 #define ANSWER_MS 30000u /* an authority that says nothing for so long is away */
@@ -127,31 +127,15 @@ static sl_rc ask(struct dating *d, const struct sl_authority *a,
                  const uint8_t hash[SL_SHA256_BYTES], struct sl_buf *reply, struct sl_stamp *ret,
                  struct sl_err *err)
 {
-    static const char *const headers[] = { "Content-Type: application/timestamp-query",
-                                           "Accept: application/timestamp-reply" };
     struct sl_net_rules rules = d->archive.open.vault->net;
-    SL_AUTO_FREE(net) *net = NULL;
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(1024);
     uint8_t nonce[SL_STAMP_NONCE_BYTES];
-    struct sl_net_answer answer;
 
     rules.silence_ms = ANSWER_MS;
     rules.tries = 1;
     sl_random(nonce, sizeof nonce);
     SL_TRY(sl_stamp_ask(hash, nonce, &request, err));
-    SL_TRY(sl_net_new(sl_os_of(d->sl), &rules, NULL, &net, err));
-    const struct sl_view body = sl_buf_view(&request);
-    const struct sl_net_request q = { .method = "POST",
-                                      .url = a->url,
-                                      .headers = headers,
-                                      .header_count = 2,
-                                      .body = &body,
-                                      .body_count = 1,
-                                      .grow = reply };
-    SL_TRY(sl_net_ask(net, &q, &answer, err));
-    if (answer.status != 200)
-        return sl_fail(err, SL_E_RETRY, _("the server answered with HTTP status %u"),
-                       answer.status);
+    SL_TRY(sl_remote_timestamp(sl_os_of(d->sl), &rules, a->url, sl_buf_view(&request), reply, err));
     return sl_stamp_check(sl_buf_view(reply), hash, nonce,
                           sl_buf_view(&d->archive.authorities.roots), ret, err);
 }

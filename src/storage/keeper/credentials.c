@@ -17,7 +17,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "format/field_writer.h"
-#include "ssh/ssh.h"
+#include "keeper/remote_requests.h"
 #include "text/text.h"
 
 /* Whom a word is for: the parts, and everybody. */
@@ -450,8 +450,8 @@ static sl_rc put_late(struct reading *r, struct sl_err *err)
             continue;
         (void)word_for((struct sl_view){ r->at, from }, part_of(name, &prefix), "key-words",
                        &words);
-        sl_rc rc = sl_ssh_shorten(sl_secret_expose(r->late[i].key), words, &key, err);
-        if (rc != SL_OK && sl_secret_expose(r->late[i].key).len <= SL_ACCESS_FILE_MAX)
+        sl_rc rc = sl_remote_shorten_key(sl_secret_expose(r->late[i].key), words, &key, err);
+        if (rc == SL_E_USAGE && sl_secret_expose(r->late[i].key).len <= SL_ACCESS_FILE_MAX)
             return too_much(err); /* a short key, among too many words */
         if (rc != SL_OK)
             return sl_note(err, rc,

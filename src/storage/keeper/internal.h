@@ -16,21 +16,9 @@ extern const struct sl_keeper_kind sl_keeper_dav, sl_keeper_davs; /* without and
 extern const struct sl_keeper_kind sl_keeper_s3;
 extern const struct sl_keeper_kind sl_keeper_keep;
 
-/* Records the peer that a network keeper reached. Call it after each response: a server may be on
- * this machine under a name that does not reveal it. */
-void sl_keeper_met(struct sl_keeper *k, const struct sl_net_peer *peer);
-
 /* Adds the keeper's name to an error. keeper.c does this for every operation except open() and
  * list(). */
 sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
-
-#define SL_KEEPER_TEMP (SL_FOLDER_TEXT + 2u)
-/* Generates a random name "t/<32 hex>" for an upload in progress or a test file. */
-void sl_keeper_draw_temp(char ret[SL_KEEPER_TEMP]);
-/* Parses `name`, as listed in the folder "<kind>/<folder in hex>". Returns false unless it is an
- * object name that belongs in that folder. */
-bool sl_keeper_listed(enum sl_object_kind kind, uint8_t folder, const char *name,
-                      struct sl_object *ret);
 
 struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     struct sl_keeper keeper;

@@ -88,6 +88,12 @@ void sl_keeper_free(struct sl_keeper *k)
         k->kind->free(k);
 }
 
+void sl_keeper_disconnect(struct sl_keeper *k)
+{
+    if (k != NULL && k->kind->disconnect != NULL)
+        k->kind->disconnect(k);
+}
+
 sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
     return sl_note(err, rc, _("accessing keeper '%s'"), k->plain);
@@ -204,24 +210,14 @@ sl_rc sl_keeper_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *
     return SL_OK;
 }
 
-void sl_keeper_met(struct sl_keeper *k, const struct sl_net_peer *peer)
-{
-    k->met = true;
-    memcpy(k->address, peer->address, sizeof k->address);
-    k->key[0] = '\0';
-    if (peer->key[0] != '\0')
-        (void)snprintf(k->key, sizeof k->key, "%s:%s", peer->own_key ? "key" : "pub", peer->key);
-    if (peer->self)
-        k->far = false;
-}
-
 /* All names of a server. */
 static void names_of(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
 {
     bool by_name = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
 
-    (void)snprintf(ret, SL_OS_DISK_TEXT, "net:%.59s%s%s%s%s", k->host, by_name ? "+net:" : "",
-                   by_name ? k->address : "", k->key[0] != '\0' ? "+" : "", k->key);
+    (void)snprintf(ret, SL_OS_DISK_TEXT, "net:%.59s%s%s%s%.20s%s%.20s", k->host,
+                   by_name ? "+net:" : "", by_name ? k->address : "", k->key[0] != '\0' ? "+" : "",
+                   k->key, k->pin[0] != '\0' ? "+" : "", k->pin);
 }
 
 void sl_keeper_draw_temp(char ret[SL_KEEPER_TEMP])

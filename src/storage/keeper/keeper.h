@@ -50,9 +50,12 @@ struct sl_keeper {
     char host[256]; /* from the URL; "" for a folder */
     /* of the server; "" for a folder, through a network proxy, or before it responds */
     char address[46];
-    char key[24];    /* "key:..." or "pub:...", as in sl_keeper_place; "": none */
-    bool uncached;   /* the user declared that it is on ZFS that caches no files */
-    bool reads_only; /* there are no write credentials, so storing would fail */
+    /* the key that the server showed, and the one that is pinned for it: "key:..." or "pub:...", as
+     * in sl_keeper_place; "": none */
+    char key[24], pin[24];
+    bool etag_is_md5; /* S3: observed through this handle */
+    bool uncached;    /* the user declared that it is on ZFS that caches no files */
+    bool reads_only;  /* there are no write credentials, so storing would fail */
     /* set by the sender of a person's entries, which may use the token for adding entries; a roll's
      * entries go only where its shards can */
     bool says;
@@ -93,7 +96,8 @@ struct sl_keeper_pace {
 };
 
 /* Called by list() for each object, with its name and the size that the keeper reports, which may
- * differ from the size of its kind. An error ends the listing and is returned. */
+ * differ from the size of its kind. It must not use the handle. An error ends the listing and is
+ * returned. */
 typedef sl_rc (*sl_keeper_each)(void *who, const struct sl_object *name, uint64_t bytes,
                                 struct sl_err *err);
 
@@ -135,6 +139,8 @@ struct sl_keeper_kind {
     /* NULL: this kind has no cache on this machine to bypass */
     sl_rc (*get_direct)(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
                         bool *direct, struct sl_err *err);
+    /* NULL: this kind has no connection */
+    void (*disconnect)(struct sl_keeper *k);
 };
 
 /* Returns the kind of keeper that a URL names. For any other text, or an unsupported kind, returns
@@ -164,6 +170,9 @@ sl_rc sl_keeper_account_empties(const char *url, bool *ret, struct sl_err *err);
 sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, struct sl_err *err);
 void sl_keeper_free(struct sl_keeper *k);
 SL_OWNED(keeper)
+/* Closes the handle's connection, but keeps its network process. The next operation connects
+ * again. `k` may be NULL. */
+void sl_keeper_disconnect(struct sl_keeper *k);
 
 /* Announces the objects that will be stored next, so that shared preparation is done in one step.
  * Fails like sl_keeper_put(). */
@@ -283,6 +292,16 @@ sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned
 /* Returns a one-sentence note for `status`, or "": for example, whether an SFTP server syncs or
  * whether a bucket locks objects. */
 sl_rc sl_keeper_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err);
+
+/* ---- for the kinds of keeper and their clients ---- */
+
+#define SL_KEEPER_TEMP (SL_FOLDER_TEXT + 2u)
+/* Generates a random name "t/<32 hex>" for an upload in progress or a test file. */
+void sl_keeper_draw_temp(char ret[SL_KEEPER_TEMP]);
+/* Parses `name`, as listed in the folder "<kind>/<folder in hex>". Returns false unless it is an
+ * object name that belongs in that folder. */
+bool sl_keeper_listed(enum sl_object_kind kind, uint8_t folder, const char *name,
+                      struct sl_object *ret);
 
 /* ---- keeper specifications and labels ---- */
 

@@ -12,7 +12,8 @@
 #include "base/message.h"
 #include "format/setup.h"
 #include "keeper/credentials.h"
-#include "keeper/sftp.h"
+#include "keeper/remote_requests.h"
+#include "keeper/sftp_pin.h"
 
 /* Key and password go together: one part's, and never a mixture. */
 static bool has_login(const struct sl_secret *access, enum sl_access_part part)
@@ -60,7 +61,7 @@ sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct s
     uint8_t *bytes = malloc(room);
     if (bytes == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
-    *ret = sl_buf_upto(SL_SSH_KNOWN_MAX);
+    *ret = sl_buf_upto(SL_ACCESS_MAX);
     sl_rc rc = sl_base64_read_padded(text, bytes, room, &len)
                    ? sl_buf_put(ret, (struct sl_view){ bytes, len }, err)
                    : sl_sftp_not_base64("known-hosts", err);
@@ -93,7 +94,7 @@ sl_rc sl_keeper_pin(struct sl_keeper_info *k, const struct sl_secret *access,
 {
     SL_AUTO_CLEAR(buf) given = { 0 };
     struct sl_url u;
-    char pin[SL_SSH_PIN_TEXT], labels[SL_KEEPER_LABELS_MAX + SL_SSH_PIN_TEXT + 16];
+    char pin[SL_FINGERPRINT_TEXT], labels[SL_KEEPER_LABELS_MAX + SL_FINGERPRINT_TEXT + 16];
 
     if (!sl_keeper_wants_pin(k))
         return SL_OK;
@@ -101,7 +102,7 @@ sl_rc sl_keeper_pin(struct sl_keeper_info *k, const struct sl_secret *access,
     SL_TRY(sl_sftp_known(access, &given, err));
     unsigned port = u.port != 0 ? u.port : SL_SFTP_PORT;
     sl_rc rc =
-        sl_ssh_known_key(given.len > 0 ? sl_buf_view(&given) : known_hosts, u.host, port, pin, err);
+        sl_remote_known_key(given.len > 0 ? sl_buf_view(&given) : known_hosts, k->url, pin, err);
     if (rc == SL_E_MISSING)
         return unknown(k, &u, port, err);
     SL_TRY(rc);

@@ -52,9 +52,9 @@ sl_rc sl_hands_take(struct sl_hands *h, size_t place, struct sl_keeper **ret, st
 
 void sl_hands_give(struct sl_hands *h, size_t place, struct sl_keeper *k)
 {
-    bool keeps = k != NULL && h->way.net.connections == 0;
-
-    for (size_t n = 0; keeps && n < SL_HANDS_READY; n++) {
+    if (h->way.net.connections > 0)
+        sl_keeper_disconnect(k);
+    for (size_t n = 0; k != NULL && n < SL_HANDS_READY; n++) {
         struct sl_keeper *none = NULL;
         if (__atomic_compare_exchange_n(&h->ready[place][n], &none, k, false, __ATOMIC_ACQ_REL,
                                         __ATOMIC_RELAXED))

@@ -24,7 +24,7 @@ SL_OWNED(hands)
 /* Returns a handle to keeper `place` for the calling thread: an open one from the pool, or a new
  * one from sl_way_reach(). Return it to the pool or free it. Thread-safe. */
 sl_rc sl_hands_take(struct sl_hands *h, size_t place, struct sl_keeper **ret, struct sl_err *err);
-/* Returns a handle to the pool, or closes it if connections are limited. `k` may be NULL. */
+/* Returns a handle to the pool, disconnected if connections are limited. `k` may be NULL. */
 void sl_hands_give(struct sl_hands *h, size_t place, struct sl_keeper *k);
 /* Closes all handles in the pool. */
 void sl_hands_let_go(struct sl_hands *h);

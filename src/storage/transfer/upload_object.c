@@ -100,7 +100,7 @@ static void give_connection(struct sl_sending *s, struct lane *l)
 {
     if (!is_bounded(s, l))
         return;
-    sl_keeper_free(SL_TAKE(l->keeper));
+    sl_keeper_disconnect(l->keeper);
     sl_gate_lock(s->in.gate);
     s->connected--;
     sl_gate_wake(s->in.gate);

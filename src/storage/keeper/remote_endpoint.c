@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Derives the host, port and pinned key of each kind of remote keeper.
+ */
+#include "keeper/remote_endpoint.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/base64.h"
+#include "base/fields.h"
+#include "base/hex.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "keeper/sftp_pin.h"
+#include "keeper/tls_trust.h"
+
+#define KEEP_PORT  7443u
+#define HTTP_PORT  80u
+#define HTTPS_PORT 443u
+
+static void default_port(struct sl_endpoint *e, unsigned port)
+{
+    if (e->url.port == 0)
+        e->url.port = port;
+}
+
+static sl_rc read_keep(struct sl_endpoint *e, struct sl_err *err)
+{
+    char server[SL_ENDPOINT_TEXT];
+
+    if (e->url.user[0] != '\0' || e->url.path[0] != '/' ||
+        !sl_hex_read(sl_view_of(e->url.path + 1), e->pin, sizeof e->pin))
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the address of a Safelight server must be keep://HOST:PORT/FINGERPRINT, as "
+              "'safelight keep invite' prints it"));
+    e->pinned = SL_PIN_CERTIFICATE;
+    e->tls = true;
+    default_port(e, KEEP_PORT);
+    (void)snprintf(e->plain, sizeof e->plain, "keep://%.150s", sl_endpoint_text(e, server));
+    return SL_OK;
+}
+
+/* The label is "SHA256:... [TYPE]" or "TYPE KEY [COMMENT]". Any other text matches no server. */
+static bool read_host_key(const char *labels, uint8_t ret[SL_NET_FINGERPRINT])
+{
+    char label[SL_KEEPER_LABELS_MAX + 1];
+    uint8_t key[SL_KEEPER_LABELS_MAX];
+    size_t len = 0;
+
+    sl_keeper_label(labels, "host-key", label, sizeof label);
+    struct sl_view rest = sl_view_of(label), first = sl_view_until(&rest, ' ');
+    if (sl_field_past(&first, "SHA256:"))
+        return first.len == (SL_NET_FINGERPRINT * 4 + 2) / 3 && sl_base64_read(first, ret, &len);
+    if (!sl_base64_read_padded(sl_view_until(&rest, ' '), key, sizeof key, &len) || len == 0)
+        return false;
+    sl_sha256_of((struct sl_view){ key, len }, ret);
+    return true;
+}
+
+static void read_sftp(const struct sl_keeper_at *at, struct sl_endpoint *e)
+{
+    default_port(e, SL_SFTP_PORT);
+    e->pinned = read_host_key(at->labels, e->pin) ? SL_PIN_KEY : SL_PIN_NONE;
+    e->uses_agent = sl_sftp_word(at->access, SFTP_WRITER, "key").len == 0 &&
+                    sl_sftp_word(at->access, SFTP_WRITER, "password").len == 0;
+}
+
+/* Unless a setting decides, S3 uses TLS everywhere but on this machine. */
+static sl_rc read_s3(const char *labels, bool has_tls_settings, struct sl_endpoint *e,
+                     struct sl_err *err)
+{
+    const char *bucket = e->url.path + strspn(e->url.path, "/");
+    char tls[8], style[16];
+    bool off = false;
+
+    SL_TRY(sl_keeper_tls_off(labels, &off, err));
+    sl_keeper_label(labels, "tls", tls, sizeof tls);
+    sl_keeper_label(labels, "style", style, sizeof style);
+    e->tls = !off && (strcmp(tls, "yes") == 0 || has_tls_settings || e->remote);
+    if (strcmp(style, "virtual") == 0 &&
+        (size_t)snprintf(e->host, sizeof e->host, "%.*s.%s", (int)strcspn(bucket, "/"), bucket,
+                         e->url.host) >= sizeof e->host)
+        return sl_fail(err, SL_E_USAGE, _("cannot connect: the host or port is invalid"));
+    return SL_OK;
+}
+
+static sl_rc read_http(const struct sl_keeper_at *at, struct sl_endpoint *e, struct sl_err *err)
+{
+    __attribute__((cleanup(sl_keeper_trust_clear))) struct sl_keeper_trust trust = { 0 };
+    const struct sl_net_trust *t = &trust.net;
+
+    SL_TRY(sl_keeper_trust_read(at->labels, at->access, &trust, err));
+    /* Through a proxy, 127.0.0.1 is another machine. */
+    e->remote |= at->net != NULL && at->net->proxy[0] != '\0';
+    e->tls = strcasecmp(e->url.scheme, "davs") == 0 || strcasecmp(e->url.scheme, "https") == 0;
+    if (strcmp(e->url.scheme, "s3") == 0)
+        SL_TRY(read_s3(at->labels, t->has_pin || t->has_key_pin || t->ca.len > 0, e, err));
+    e->pinned = t->has_pin ? SL_PIN_CERTIFICATE : t->has_key_pin ? SL_PIN_KEY : SL_PIN_NONE;
+    memcpy(e->pin, t->has_pin ? t->pin : t->key_pin, sizeof e->pin);
+    default_port(e, e->tls ? HTTPS_PORT : HTTP_PORT);
+    return SL_OK;
+}
+
+sl_rc sl_endpoint_of(const struct sl_keeper_at *at, struct sl_endpoint *ret, struct sl_err *err)
+{
+    struct sl_endpoint e = { 0 };
+
+    SL_TRY(sl_url_read(at->url, &e.url, err));
+    memcpy(e.host, e.url.host, sizeof e.host);
+    e.remote = !sl_url_is_loopback(&e.url);
+    (void)sl_plain(sl_view_of(at->url), e.plain, sizeof e.plain);
+    if (strcmp(e.url.scheme, "keep") == 0)
+        SL_TRY(read_keep(&e, err));
+    else if (strcmp(e.url.scheme, "sftp") == 0)
+        read_sftp(at, &e);
+    else
+        SL_TRY(read_http(at, &e, err));
+    *ret = e;
+    return SL_OK;
+}
+
+const char *sl_endpoint_text(const struct sl_endpoint *e, char ret[SL_ENDPOINT_TEXT])
+{
+    (void)snprintf(ret, SL_ENDPOINT_TEXT, strchr(e->url.host, ':') != NULL ? "[%s]:%u" : "%s:%u",
+                   e->url.host, e->url.port);
+    return ret;
+}

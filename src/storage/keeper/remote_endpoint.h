@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * What the address and labels of a remote keeper say about its server. The main process works this
+ * out itself, so a network process cannot choose where it connects or which server it counts as.
+ */
+#pragma once
+
+#include "keeper/keeper.h"
+#include "net/net.h"
+
+struct sl_endpoint {
+    struct sl_url url; /* with the default port filled in */
+    char host[256];    /* to connect to: url.host, or BUCKET.HOST for S3 with style=virtual */
+    bool tls;
+    bool remote;     /* not this machine, as far as the address shows */
+    bool uses_agent; /* SFTP with neither a key nor a password */
+    enum { SL_PIN_NONE, SL_PIN_CERTIFICATE, SL_PIN_KEY } pinned;
+    uint8_t pin[SL_NET_FINGERPRINT];
+    char plain[SL_KEEPER_PLAIN]; /* the keeper's location, for messages */
+};
+
+/* Uses `url`, `labels`, `access` and `net`. Also accepts http:// and https://. SL_E_USAGE says what
+ * is wrong. */
+sl_rc sl_endpoint_of(const struct sl_keeper_at *at, struct sl_endpoint *ret, struct sl_err *err);
+/* Writes "HOST:PORT" for messages and URLs, with brackets around an IPv6 address. */
+#define SL_ENDPOINT_TEXT 272u
+const char *sl_endpoint_text(const struct sl_endpoint *e, char ret[SL_ENDPOINT_TEXT]);

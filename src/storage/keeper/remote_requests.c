@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Runs single tasks in a network process, and checks the form of their results.
+ */
+#include "keeper/remote_requests.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "keeper/remote_call.h"
+
+#define SHORT_KEY_MAX 8192u
+
+/* `server` NULL: the process cannot connect. *len is the size of `to`, and then of the result. */
+static sl_rc call_once(const struct sl_keeper_at *server, struct sl_remote_request q, void *to,
+                       size_t *len, struct sl_err *err)
+{
+    const struct sl_keeper_at offline = { .os = sl_os_real() };
+    __attribute__((cleanup(sl_remote_clear))) struct sl_remote remote = { 0 };
+    struct sl_result result;
+
+    SL_TRY(sl_remote_init(server != NULL ? server : &offline, &remote, err));
+    remote.endpoint.uses_agent &= q.call.operation == SL_OP_SFTP_HOME; /* no other task logs in */
+    q.to = to;
+    q.call.result_bytes = (uint32_t)*len;
+    SL_TRY(sl_remote_call(&remote, &q, &result, err));
+    *len = result.reply.follows;
+    return SL_OK;
+}
+
+sl_rc sl_remote_timestamp(const struct sl_os *os, const struct sl_net_rules *rules, const char *url,
+                          struct sl_view request, struct sl_buf *reply, struct sl_err *err)
+{
+    char without_query[SL_NET_URL_MAX + 1];
+    size_t len = reply->limit - reply->len;
+
+    (void)snprintf(without_query, sizeof without_query, "%.*s", (int)strcspn(url, "?#"), url);
+    const struct sl_keeper_at at = { .os = os, .net = rules, .url = without_query, .labels = "" };
+    struct sl_remote_request q = sl_remote_request_for(SL_OP_TIMESTAMP, &at);
+    q.texts[SL_TEXT_URL] = sl_view_of(url);
+    q.body = &request;
+    q.body_count = 1;
+    uint8_t *bytes = malloc(len);
+    if (bytes == NULL)
+        return sl_fail_memory(err);
+    sl_rc rc = call_once(&at, q, bytes, &len, err);
+    if (rc == SL_OK)
+        rc = sl_buf_put(reply, (struct sl_view){ bytes, len }, err);
+    free(bytes);
+    return rc;
+}
+
+/* The text is shown to the user and becomes a label, so nothing else may be in it. */
+static bool is_fingerprint(const char *text)
+{
+    static const char base64[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+
+    if (strncmp(text, "SHA256:", 7) != 0)
+        return strspn(text, "0123456789abcdef") == 64 && text[64] == '\0';
+    if (strspn(text + 7, base64) != 43 || text[50] != ' ')
+        return false;
+    const char *type = text + 51;
+    return type[strspn(type, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
+}
+
+static sl_rc call_for_fingerprint(const struct sl_keeper_at *server, struct sl_remote_request q,
+                                  char ret[SL_FINGERPRINT_TEXT], struct sl_err *err)
+{
+    char text[SL_FINGERPRINT_TEXT] = "";
+    size_t len = sizeof text - 1;
+
+    SL_TRY(call_once(server, q, text, &len, err));
+    if (!is_fingerprint(text))
+        return sl_remote_bad_reply(err);
+    memcpy(ret, text, sizeof text);
+    return SL_OK;
+}
+
+sl_rc sl_remote_fingerprint(const struct sl_keeper_at *at, char ret[SL_FINGERPRINT_TEXT],
+                            struct sl_err *err)
+{
+    struct sl_remote_request q = sl_remote_request_for(SL_OP_FINGERPRINT, at);
+
+    q.texts[SL_TEXT_CREDENTIALS] = (struct sl_view){ 0 };
+    return call_for_fingerprint(at, q, ret, err);
+}
+
+sl_rc sl_remote_sftp_home(const struct sl_keeper_at *at, struct sl_url *ret, struct sl_err *err)
+{
+    char path[sizeof ret->path] = "";
+    size_t len = sizeof path - 1;
+
+    SL_TRY(call_once(at, sl_remote_request_for(SL_OP_SFTP_HOME, at), path, &len, err));
+    if (path[0] != '/') /* anything else would become part of the host's name */
+        return sl_remote_bad_reply(err);
+    memcpy(ret->path, path, sizeof path);
+    return SL_OK;
+}
+
+sl_rc sl_remote_known_key(struct sl_view known_hosts, const char *url,
+                          char ret[SL_FINGERPRINT_TEXT], struct sl_err *err)
+{
+    const struct sl_remote_request q = { .call.operation = SL_OP_KNOWN_KEY,
+                                         .texts[SL_TEXT_URL] = sl_view_of(url),
+                                         .body = &known_hosts,
+                                         .body_count = 1 };
+
+    return call_for_fingerprint(NULL, q, ret, err);
+}
+
+sl_rc sl_remote_shorten_key(struct sl_view key, struct sl_view passphrase, struct sl_secret **ret,
+                            struct sl_err *err)
+{
+    const struct sl_remote_request q = {
+        .call.operation = SL_OP_SHORTEN_KEY,
+        .texts = { [SL_TEXT_CREDENTIALS] = key, [SL_TEXT_KEY_PASSPHRASE] = passphrase },
+    };
+    SL_AUTO_FREE(secret) *buffer = NULL;
+    size_t len = SHORT_KEY_MAX;
+
+    SL_TRY(sl_secret_blank(len, &buffer, err));
+    SL_TRY(call_once(NULL, q, sl_secret_fill(buffer), &len, err));
+    return sl_secret_copy((struct sl_view){ sl_secret_expose(buffer).at, len }, ret, err);
+}

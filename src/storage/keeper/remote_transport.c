@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Starts the dialler when the first remote keeper is opened, and has it start network processes.
+ */
+#include "keeper/remote_transport.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/message.h"
+#include "base/spinlock.h"
+#include "sandbox/hello.h"
+#include "sandbox/sockets.h"
+
+#define TICK_MS  100u
+#define START_MS 30000u /* for the dialler to load, perhaps from a slow USB stick */
+#define EXIT_MS  2000u
+
+struct sl_transport {
+    struct sl_fd calls, reports;
+};
+
+static struct {
+    struct sl_latch lock;
+    pid_t parent; /* 0: none is running. After a fork(), the dialler is not the child's */
+    struct sl_child process;
+    struct sl_fd socket;
+} dialler = { .socket.fd = -1 };
+
+/* Waiting for it leaves no process behind, and adds the helpers' processor time to ours. */
+__attribute__((destructor)) static void stop_dialler(void)
+{
+    if (dialler.parent == getpid()) {
+        (void)shutdown(dialler.socket.fd, SHUT_RDWR);
+        (void)sl_child_wait(&dialler.process, EXIT_MS);
+        sl_child_clear(&dialler.process);
+    }
+    sl_fd_clear(&dialler.socket);
+    dialler.parent = 0;
+}
+
+static bool is_ready(const struct sl_fd *socket, bool to_write, unsigned ms)
+{
+    return socket->os->ready(socket->os->self, socket->fd, to_write, ms) != 0;
+}
+
+static sl_rc await_dialler(const struct sl_net_rules *rules, bool to_write, struct sl_err *err)
+{
+    for (unsigned waited = 0; waited < START_MS; waited += TICK_MS) {
+        if (is_ready(&dialler.socket, to_write, TICK_MS))
+            return SL_OK;
+        if (sl_net_stopped(rules))
+            return sl_fail(err, SL_E_CANCELLED, _("stopped"));
+    }
+    return sl_helper_not_started(SL_DIALLER_PROGRAM, ETIMEDOUT, err);
+}
+
+static sl_rc start_dialler(const struct sl_net_rules *rules, struct sl_err *err)
+{
+    struct sl_hello hello;
+
+    SL_TRY(sl_helper_start(SL_DIALLER_PROGRAM, SOCK_SEQPACKET, &dialler.process, &dialler.socket,
+                           err));
+    dialler.parent = getpid();
+    SL_TRY(await_dialler(rules, false, err));
+    if (!sl_packet_receive(dialler.socket.fd, &hello, sizeof hello, NULL, 0))
+        return sl_helper_not_started(SL_DIALLER_PROGRAM, EPROTO, err);
+    return sl_hello_check(&hello, SL_DIALLER_PROGRAM, err);
+}
+
+/* Call this with the lock. */
+static sl_rc ask_dialler(const struct sl_net_rules *rules, const struct sl_dial_target *target,
+                         const int sockets[2], struct sl_err *err)
+{
+    /* The dialler sends nothing after its first message, so a readable socket means its end. */
+    if (dialler.parent != getpid() || is_ready(&dialler.socket, false, 0)) {
+        stop_dialler();
+        sl_rc rc = start_dialler(rules, err);
+        if (rc != SL_OK) {
+            stop_dialler();
+            return rc;
+        }
+    }
+    SL_TRY(await_dialler(rules, true, err));
+    return sl_packet_send(dialler.socket.fd, target, sizeof *target, sockets, 2)
+               ? SL_OK
+               : sl_helper_not_started(SL_NETWORK_PROGRAM, errno, err);
+}
+
+static sl_rc choose_target(const struct sl_net_rules *rules, const struct sl_endpoint *to,
+                           struct sl_dial_target *ret, struct sl_err *err)
+{
+    const char *agent = to->uses_agent ? getenv("SSH_AUTH_SOCK") : NULL;
+    const bool proxied = rules->proxy[0] != '\0' && to->host[0] != '\0';
+    struct sl_url proxy = { 0 };
+
+    if (proxied)
+        SL_TRY(sl_net_proxy_address(rules->proxy, &proxy, err));
+    (void)snprintf(ret->host, sizeof ret->host, "%s", proxied ? proxy.host : to->host);
+    ret->port = proxied ? proxy.port : to->url.port;
+    if (agent != NULL && strlen(agent) < sizeof ret->agent) {
+        (void)snprintf(ret->agent, sizeof ret->agent, "%s", agent);
+        (void)snprintf(ret->user, sizeof ret->user, "%s", to->url.user);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_transport_new(const struct sl_os *os, const struct sl_net_rules *rules,
+                       const struct sl_endpoint *to, struct sl_transport **ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(transport) *t = malloc(sizeof *t);
+    SL_AUTO_FD calls = { .fd = -1 };
+    SL_AUTO_FD reports = { .fd = -1 };
+    struct sl_dial_target target = { 0 };
+
+    if (t == NULL)
+        return sl_fail_memory(err);
+    *t = (struct sl_transport){ .calls.fd = -1, .reports.fd = -1 };
+    SL_TRY(choose_target(rules, to, &target, err));
+    if (!sl_socket_pair(SOCK_STREAM, &t->calls, &calls) ||
+        !sl_socket_pair(SOCK_SEQPACKET, &t->reports, &reports))
+        return sl_helper_not_started(SL_NETWORK_PROGRAM, errno, err);
+    sl_latch_take(os, &dialler.lock);
+    sl_rc rc = ask_dialler(rules, &target, (const int[2]){ calls.fd, reports.fd }, err);
+    sl_latch_drop(&dialler.lock);
+    SL_TRY(rc);
+    *ret = SL_TAKE(t);
+    return SL_OK;
+}
+
+void sl_transport_free(struct sl_transport *t)
+{
+    if (t == NULL)
+        return;
+    sl_fd_clear(&t->reports);
+    sl_fd_clear(&t->calls);
+    free(t);
+}
+
+ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned ms)
+{
+    return sl_socket_send(t->calls.fd, bytes, ms);
+}
+
+ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned ms)
+{
+    return sl_socket_receive(t->calls.fd, to, count, ms);
+}
+
+ssize_t sl_transport_report(struct sl_transport *t, struct sl_dial_report *ret, unsigned ms)
+{
+    if (!is_ready(&t->reports, false, ms))
+        return 0;
+    return sl_packet_receive(t->reports.fd, ret, sizeof *ret, NULL, 0) ? 1 : -1;
+}

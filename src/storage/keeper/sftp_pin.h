@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Selects the credentials of an SFTP keeper. sftp_pin.c also implements sl_keeper_pin().
+ */
+#pragma once
+
+#include "crypto/secret.h"
+
+#define SL_SFTP_PORT 22u
+
+/* Which role's credentials to use. A server may give an account write-only keys and keys that
+ * read. */
+enum sftp_as { SFTP_WRITER, SFTP_READER, SFTP_AS };
+
+/* Returns the value of a credential, using another role's if `as` has no login, or "". The view is
+ * borrowed. */
+struct sl_view sl_sftp_word(const struct sl_secret *access, enum sftp_as as, const char *name);
+sl_rc sl_sftp_not_base64(const char *name, struct sl_err *err);
+/* Decodes the credential known-hosts into *ret, which is unchanged if there is none. The caller
+ * clears it. */
+sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct sl_err *err);
