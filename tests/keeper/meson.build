@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['access', 'contract', 'dir', 'dir_find', 'dir_proof', 'disks', 'fronts',
-              'multistatus', 'names', 's3', 's3_sign', 'spelling']
+              'hostile_process', 'multistatus', 'names', 's3', 's3_sign', 'spelling']
 asan_tests = ['dav', 'dav_claim', 'sftp', 'sftp_agent', 'sftp_sleep',
               'sftp_ways'] # Debian's Apache and sshd
 long_tests = ['contract_bad'] # our daemon and two stores, behind servers that break promises
 long_tests += ['s3_ceph', 'contract_far'] # every kind of server, Debian's Ceph among them
-fuzzers = ['access', 'multistatus', 's3_page']
+fuzzers = ['access', 'multistatus', 'remote_replies', 's3_page']

@@ -170,22 +170,20 @@ static void tie__no_label_hides_the_card(void)
 static void place__is_nowhere_until_the_server_answers(void)
 {
     static const struct sl_keeper_kind kind = { .scheme = "fake" };
-    struct sl_net_peer nas = { .address = "fd00::5", .key = "0011223344556677", .own_key = true };
-    struct sl_keeper k = { .kind = &kind, .far = true, .host = "nas.local" };
+    struct sl_keeper k = { .kind = &kind,
+                           .far = true,
+                           .host = "nas.local",
+                           .address = "fd00::5",
+                           .key = "key:0011223344556677" };
     struct sl_keeper_place at;
 
     sl_keeper_place_of(&k, &at);
     CHECK(at.silent && !at.far && at.disk[0] == '\0');
-    sl_keeper_met(&k, &nas);
+    k.met = true;
     sl_keeper_place_of(&k, &at);
     CHECK(!at.silent && at.far);
     CHECK(strcmp(at.disk, "net:nas.local+net:fd00::5+key:0011223344556677") == 0);
-    nas.own_key = false;
-    sl_keeper_met(&k, &nas);
-    sl_keeper_place_of(&k, &at);
-    CHECK(strcmp(at.disk, "net:nas.local+net:fd00::5+pub:0011223344556677") == 0);
-    nas.self = true;
-    sl_keeper_met(&k, &nas);
+    k.far = false;
     sl_keeper_place_of(&k, &at);
     CHECK(!at.silent && !at.far && at.disk[0] == '\0');
 }

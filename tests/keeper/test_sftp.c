@@ -100,7 +100,8 @@ static void open__takes_only_the_pinned_server(void)
         return;
     (void)snprintf(print, sizeof print, "host-key=%.50s", at);
     CHECK_EQ(reach(&quick, url, print, words, &k, NULL), SL_OK);
-    CHECK(k != NULL && k->met && strlen(k->key) == 20 && strncmp(k->key, "pub:", 4) == 0);
+    CHECK(k != NULL && k->met && strlen(k->pin) == 20 && strncmp(k->pin, "pub:", 4) == 0);
+    CHECK(k != NULL && k->key[0] == '\0'); /* it showed the pinned key, and no other */
     sl_keeper_free(k);
 }
 

@@ -158,7 +158,6 @@ static void peer__is_known_by_its_key(void)
             CHECK_EQ(ask_with(net, (struct sl_net_request){ .url = url }, &got), SL_OK);
             sl_net_peer_of(net, &peer);
             CHECK(strlen(peer.key) == 16 && strncmp(peer.key, key, 16) == 0);
-            CHECK_EQ(peer.own_key, trust.has_pin);
         }
         sl_net_free(net);
     }

@@ -41,6 +41,7 @@ static sl_rc open_keeper(struct sl_server *s, struct sl_job *job, struct sl_err 
         return sl_fail_memory(err);
     k->kind = &s->client->kind;
     memcpy(k->plain, endpoint.plain, sizeof k->plain);
+    memcpy(k->host, endpoint.url.host, sizeof k->host);
     SL_TRY(k->kind->open(k, &job->at, err));
     s->credentials = SL_TAKE(job->texts[SL_TEXT_CREDENTIALS]); /* the client borrows them */
     s->keeper = SL_TAKE(k);
