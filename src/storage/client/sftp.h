@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Declarations shared by the files of the SFTP keeper: sftp.c (connection), 
- * sftp_put.c (storing) and sftp_list.c (listing).
+ * Declarations shared by the files of the SFTP client: sftp.c (connection), sftp_put.c (storing)
+ * and sftp_list.c (listing).
  */
 #pragma once
 

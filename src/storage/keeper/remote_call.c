@@ -276,16 +276,15 @@ static sl_rc exchange(struct exchange *x, struct sl_err *err)
     return SL_OK;
 }
 
-/* The sender's name comes first, so that no line of output begins with its text. */
-static sl_rc fail_as_reported(const struct sl_endpoint *e, const struct sl_result *result,
-                              struct sl_err *err)
+sl_rc sl_remote_fail(const struct sl_remote *r, const struct sl_result *result, sl_rc rc,
+                     struct sl_err *err)
 {
-    const struct sl_reply *reply = &result->reply;
+    const char *reason = result->reply.reason;
     char server[SL_ENDPOINT_TEXT];
 
-    if (e->host[0] == '\0') /* this process has talked to no server */
-        return SL_FAIL_AS(reply->reason, err, reply->rc, "%s", result->text);
-    return SL_FAIL_AS(reply->reason, err, reply->rc, "%s: %s", sl_endpoint_text(e, server),
+    if (r->endpoint.host[0] == '\0') /* this process has talked to no server */
+        return SL_FAIL_AS(reason, err, rc, "%s", result->text);
+    return SL_FAIL_AS(reason, err, rc, "%s: %s", sl_endpoint_text(&r->endpoint, server),
                       result->text);
 }
 
@@ -310,5 +309,5 @@ sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *q, str
                    ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
                    : rc;
     }
-    return ret->reply.rc == SL_OK ? SL_OK : fail_as_reported(&r->endpoint, ret, err);
+    return ret->reply.rc == SL_OK ? SL_OK : sl_remote_fail(r, ret, ret->reply.rc, err);
 }

@@ -58,5 +58,8 @@ struct sl_remote_request sl_remote_request_for(enum sl_operation operation,
  * or SL_E_RETRY if the process cannot start, dies, is late or replies wrongly. Always sets *ret. */
 sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *q, struct sl_result *ret,
                      struct sl_err *err);
+/* Fails with the reply's text after the server's name, so that no line begins with that text. */
+sl_rc sl_remote_fail(const struct sl_remote *r, const struct sl_result *result, sl_rc rc,
+                     struct sl_err *err);
 /* Reports a reply that breaks the protocol. Returns SL_E_RETRY. */
 sl_rc sl_remote_bad_reply(struct sl_err *err);

@@ -245,7 +245,6 @@ static sl_rc remote_pace(struct sl_keeper *k, struct sl_view bytes, uint8_t *bac
         .body_count = 1,
         .to = back,
     };
-    char server[SL_ENDPOINT_TEXT];
     struct sl_result result;
 
     SL_TRY(sl_remote_forward(k, q, &result, err));
@@ -253,8 +252,7 @@ static sl_rc remote_pace(struct sl_keeper *k, struct sl_view bytes, uint8_t *bac
                                     .read_ns = result.reply.read_ns,
                                     .left = result.reply.yes };
     if (result.text[0] != '\0')
-        (void)sl_fail(&ret->no, SL_E_REFUSED, "%s: %s",
-                      sl_endpoint_text(&remote_keeper_of(k)->remote.endpoint, server), result.text);
+        (void)sl_remote_fail(&remote_keeper_of(k)->remote, &result, SL_E_REFUSED, &ret->no);
     return SL_OK;
 }
 
