@@ -112,7 +112,7 @@ foreach module, libraries : test_dep
       simulator = name in fault_tests or (name in long_tests and name in unfilled)
       exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
         include_directories: ['tests'], dependencies: libraries,
-        c_args: simulator ? [] : unoptimised)
+        c_args: simulator ? [] : unoptimised, link_with: xml_direct)
       test_programs += { module + ' ' + name: exe }
       # The first tier has run the fault simulator's first worlds.
       later_worlds = module + ' ' + name == 'api in_hunt' ? {'FIRST': '201', 'RUNS': '1800'} : {}
@@ -136,8 +136,12 @@ if 'cli' in module_dep
     helpers += executable(name, 'src/programs' / module / 'main.c',
       dependencies: module_dep[module], install: true, install_dir: helpers_dir)
   endforeach
-  safelight = executable('safelight', 'src/programs/cli/main.c', include_directories: headers,
-    dependencies: module_dep['cli'], link_depends: helpers, install: true)
+  # These two differ only in how `keep` and `web` serve: see cli/serve.h.
+  helpers += executable('safelight-serve', 'src/programs/cli/main.c',
+    'src/programs/cli/serve_here.c', link_with: xml_process,
+    dependencies: module_dep['cli'], install: true, install_dir: helpers_dir)
+  safelight = executable('safelight', 'src/programs/cli/main.c', 'src/programs/cli/serve_exec.c',
+    link_with: xml_process, dependencies: module_dep['cli'], link_depends: helpers, install: true)
   subdir('docs/man')
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
   install_data('data/desktop/safelight.xml', install_dir: get_option('datadir') / 'mime/packages')

@@ -15,7 +15,8 @@ WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volum
           "standard_streams.js", "file_calls.js", "threads.js", "worker.js"]
 # What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
 LEFT_OUT = re.compile(r"""
-    /(sandbox|dialler|network|client)/
+    /(sandbox|dialler|network|client)/(?!untrusted_text)
+  | /xmlparser/ | /xml/transport_process\.c | /cli/serve_
   | /(ssh|httpd|keepd|mount|rehearse|disktest|web)/ | /net/(?!address|detect_suspend)
   | /base/os_(real|programs|storage|volumes)\.c
   | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator

@@ -19,7 +19,8 @@ PROGRAMS = {"safelight.exe": "windows/main.c",
             "library_cases.exe": "tests/windows/library_cases.c"}
 # What needs a network or Linux. The files in windows/ replace it.
 LEFT_OUT = re.compile(r"""
-    /(sandbox|dialler|network|client)/ | /base/locale_folder\.c
+    /(sandbox|dialler|network|client)/(?!untrusted_text) | /base/locale_folder\.c
+  | /xmlparser/ | /xml/transport_process\.c | /cli/serve_
   | /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
   | /keeper/(remote_|server_test|tls_trust)
   | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c

@@ -17,6 +17,7 @@ sources = files(
   'home_plugged.c',
   'identify.c',
   'keep.c',
+  'keep_serve.c',
   'keeper_add.c',
   'keeper_choose.c',
   'keeper_credentials.c',

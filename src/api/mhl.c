@@ -318,6 +318,13 @@ static void put_aside(struct verifying *v, bool low_memory, struct sl_pager *pag
     v->scratch.aside.run_bytes = RUN_BYTES;
 }
 
+static sl_rc check_cancel(void *who, struct sl_err *err)
+{
+    const struct verifying *v = who;
+
+    return sl_go_on(v->sl, err);
+}
+
 static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
                     struct sl_mhl_places *places, struct sl_err *err)
 {
@@ -326,7 +333,8 @@ static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
                                     .os = sl_os_of(v->sl),
                                     .each = found,
                                     .who = v,
-                                    .again = look_again };
+                                    .again = look_again,
+                                    .check_cancel = check_cancel };
     struct sl_card_totals totals;
 
     SL_TRY(see_footage(v, job->dir, err));

@@ -23,10 +23,11 @@ static inline sl_rc check_media(void *who, const struct sl_cut_media *m, struct 
 
 static inline void check_parse(struct sl_view file)
 {
+    SL_AUTO_CLEAR(xml_parser) xml = { 0 };
     struct sl_err err = { 0 };
     const char *format = NULL;
     bool reported = false;
-    sl_rc rc = sl_cut_parse(file, "cut", check_media, &reported, &format, &err);
+    sl_rc rc = sl_cut_parse(&xml, file, "cut", check_media, &reported, &format, &err);
 
     if ((reported && format == NULL) || (rc != SL_OK && strncmp(err.kind, "cut-", 4) != 0))
         abort();

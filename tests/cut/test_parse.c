@@ -39,11 +39,13 @@ static sl_rc describe(void *who, const struct sl_cut_media *m, struct sl_err *er
 /* `want` is the media, followed by the format, "scan" or a reason code. */
 static bool bytes_give(const void *file, size_t len, const char *want)
 {
+    SL_AUTO_CLEAR(xml_parser) xml = { 0 };
     char have[TEXT_BYTES] = "";
     struct sl_err err = { 0 };
     const char *format = NULL;
 
-    if (sl_cut_parse((struct sl_view){ file, len }, "cut", describe, have, &format, &err) != SL_OK)
+    if (sl_cut_parse(&xml, (struct sl_view){ file, len }, "cut", describe, have, &format, &err) !=
+        SL_OK)
         format = err.kind;
     (void)snprintf(have + strlen(have), sizeof have - strlen(have), "%s",
                    format != NULL ? format : "scan");

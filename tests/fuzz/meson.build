@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Every fuzz target, twice: a plain program that replays its corpus in any build, and, with
 # -Dfuzz=true under clang, a libFuzzer program (which replays the corpus too).
-start = declare_dependency(dependencies: module_dep['crypto'],
+start = declare_dependency(dependencies: module_dep['crypto'], link_with: xml_direct,
   link_whole: static_library('fuzz_start', 'start.c', include_directories: ['..'],
                              dependencies: module_dep['crypto']))
 replay = static_library('fuzz_replay', 'replay.c', include_directories: ['..'])

@@ -80,6 +80,7 @@ static sl_rc gather_all(struct sl_mhl_book *b, struct sl_err *err)
 
 static void as_manifest(struct sl_view in)
 {
+    SL_AUTO_CLEAR(xml_parser) xml = { 0 };
     static const uint8_t key[SL_SHORT_KEY_BYTES];
     SL_AUTO_CLEAR(pager) pager = { 0 };
     struct heard h = { sl_mhl_book_new(&pager, key), sl_mhl_book_new(&pager, key),
@@ -89,7 +90,7 @@ static void as_manifest(struct sl_view in)
     struct sl_err err = { 0 };
 
     (void)sl_mhl_book_list_begins(&h.renamed, (struct sl_view){ key, 0 }, 1, &err);
-    if (sl_mhl_manifest_new(&ears, &m, &err) == SL_OK &&
+    if (sl_mhl_manifest_new(&xml, &ears, &m, &err) == SL_OK &&
         sl_mhl_manifest_put(m, in, &err) == SL_OK && sl_mhl_manifest_end(m, &err) == SL_OK &&
         sl_mhl_book_generation_ends(&h.book, &err) == SL_OK &&
         sl_mhl_book_follow(&h.book, &h.renamed, &err) == SL_OK)
@@ -108,13 +109,15 @@ static void as_manifest(struct sl_view in)
 
 static void as_chain(struct sl_view in)
 {
+    SL_AUTO_CLEAR(xml_parser) xml = { 0 };
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(16u << 20);
     struct sl_mhl_chain first = { 0 }, again = { 0 };
 
-    if (sl_mhl_chain_read(in, &first, NULL) != SL_OK)
+    if (sl_mhl_chain_read(&xml, in, &first, NULL) != SL_OK)
         return;
     if (sl_mhl_chain_write(&first, &out, NULL) != SL_OK ||
-        sl_mhl_chain_read(sl_buf_view(&out), &again, NULL) != SL_OK || again.count != first.count)
+        sl_mhl_chain_read(&xml, sl_buf_view(&out), &again, NULL) != SL_OK ||
+        again.count != first.count)
         abort();
     for (size_t i = 0; i < first.count; i++) {
         if (strcmp(first.links[i].path, again.links[i].path) != 0 ||

@@ -15,7 +15,8 @@ install_package() { # ARCHITECTURE
 }
 small_ones() {
     dpkg --add-architecture arm64 && apt-get -q update && install_package arm64 &&
-        mkdir -p small/lib small/usr/lib && cp /usr/bin/safelight small &&
+        mkdir -p small/lib small/usr/lib &&
+        cp /usr/bin/safelight /usr/libexec/safelight/* small &&
         cp -L /lib/ld-linux-aarch64.so.1 small/lib && cp -a /usr/lib/aarch64-linux-gnu small/usr/lib
 }
 that "package__installs_with_its_libraries" small_ones
@@ -24,7 +25,9 @@ that "package__of_this_machine_installs" install_package "$(dpkg --print-archite
 emulated=$(command -v qemu-aarch64-static || command -v qemu-aarch64)
 printf '#!/bin/sh\nexec %s -L %s %s/safelight "$@"\n' "$emulated" "$work/small" "$work/small" \
     >keeper
-chmod +x keeper
+# Without binfmt_misc an emulated program cannot exec another, so the server is started directly.
+sed 's|/safelight "|/safelight-serve "|' keeper >server
+chmod +x keeper server
 that "program__runs_there" says "safelight 0" ./keeper --version
 that "program__is_for_another_processor" sh -c "! cmp small/safelight /usr/bin/safelight"
 
@@ -32,7 +35,7 @@ cat >inside <<'END'
 set -eu
 ip link set lo up
 ./keeper keep invite --root far --address 127.0.0.1:7443 --quota 1G --name friends >invitation
-./keeper keep --root far --listen 127.0.0.1:7443 &
+./server keep --root far --listen 127.0.0.1:7443 &
 keeper=$!
 for _ in $(seq 600); do
     curl -sk https://127.0.0.1:7443/ >/dev/null && break

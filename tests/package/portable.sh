@@ -13,12 +13,14 @@ echo "password=secret" >root/home/login
 chown -R 4321:4321 root/home
 chmod 600 root/home/passphrase root/home/login
 
-inside() { # ARGUMENT...
+export KERNEL_FOLDERS="dev proc sys"
+exec_inside() { # ARGUMENT...
     # shellcheck disable=SC2016 # for the inner shell
-    HOME=/home SAFELIGHT_PASSPHRASE_FILE=/home/passphrase unshare --mount sh -c '
-        for kernel in dev proc sys; do mount --rbind /$kernel root/$kernel || exit; done
+    exec env HOME=/home SAFELIGHT_PASSPHRASE_FILE=/home/passphrase unshare --mount sh -c '
+        for kernel in $KERNEL_FOLDERS; do mount --rbind /$kernel root/$kernel || exit; done
         exec chroot --userspec=4321:4321 root "$@"' sh "/$folder/safelight" "$@"
 }
+inside() (exec_inside "$@")
 prints() { # TEXT ARGUMENT...
     text=$1
     shift
@@ -42,6 +44,41 @@ french() (
     prints "ne pas formater" offload /none --to camera --roll B
 )
 that "translations__are_in_it" french
+
+that "mhl__is_verified" inside mhl verify /home/restored
+reads_cut() { # ENCODING NAME: this root has none of iconv's converters
+    printf '<?xml version="1.0" encoding="%s"?><mlt><producer id="p"><property name="resource">
+        /%s/clip.mov</property></producer><playlist><entry producer="p"/></playlist></mlt>' \
+        "$1" "$2" | iconv -t "$1" >root/home/cut.mlt &&
+        prints "/$2/clip.mov" --json restore camera "/home/$1" --used-in /home/cut.mlt
+}
+that "cut__is_read_in_windows_1256" reads_cut windows-1256 "مصاحبه"
+that "cut__is_read_in_shift_jis" reads_cut Shift_JIS "映画"
+
+# The helper programs must also be found without /proc.
+KERNEL_FOLDERS=dev
+that "mhl__is_verified_without_proc" inside mhl verify /home/restored
+that "keep__is_started_without_proc" prints "give the storage folder" keep --root /home/keeper
+KERNEL_FOLDERS="dev proc sys"
+
+mkfifo keeper-output
+exec_inside keep --root /home/keeper --listen 127.0.0.1:0 >keeper-output 2>&1 &
+keeper=$!
+exec 4<keeper-output
+address=$(grep -m1 -o '127\.0\.0\.1:[0-9]*' <&4)
+uses_keeper() {
+    inside keep invite --root /home/keeper --address "$address" >root/home/login-c &&
+        mkdir root/home/d && chown 4321 root/home/d root/home/login-c &&
+        chmod 600 root/home/login-c &&
+        inside --home /home/two init two --need 1 --locker camera \
+            --keeper c=@/home/login-c,device=c --keeper d=/home/d,device=d &&
+        prints "safe to format: A001" --home /home/two offload /card --to camera --roll A001 &&
+        rm -r root/home/d && inside --home /home/two restore camera/A001 /home/from-keeper &&
+        cmp root/card/clip.mov root/home/from-keeper/clip.mov
+}
+that "keep__stores_and_returns_a_card" uses_keeper
+kill "$keeper"
+that "keep__stops_cleanly" wait "$keeper"
 
 openssl req -x509 -newkey ed25519 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1 \
     -keyout key.pem -out ours.pem 2>/dev/null

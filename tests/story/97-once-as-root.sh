@@ -8,7 +8,9 @@
 [ "$(id -u)" = 0 ] || no_story "needs root"
 command -v setpriv >/dev/null || no_story "no setpriv here"
 
-chmod 711 "$work" && mkdir own && cp "$SAFELIGHT" safelight && chmod 755 safelight
+chmod 711 "$work" && mkdir own && cp "$SAFELIGHT" safelight &&
+    find "$(dirname "$SAFELIGHT")" -maxdepth 1 -type f -name 'safelight-*' -exec cp {} . \; &&
+    chmod 755 safelight*
 chown 65534:65534 own && cd own || exit 1
 user() {
     setpriv --reuid=65534 --regid=65534 --clear-groups \

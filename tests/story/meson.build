@@ -132,3 +132,5 @@ test('story clip-names', find_program('clip_names.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600)
 test('story saved-mail', find_program('saved_mail.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600)
+test('story xml-sandbox', find_program('xml_sandbox.py'), args: [safelight],
+  suite: 'main', protocol: 'tap', timeout: 600, env: { 'PYTHONDONTWRITEBYTECODE': '1' })

@@ -72,9 +72,9 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         { SL_WHY_CARD_NOT_READ, "card-not-read", "was not put in and read again" },
     };
     static const bool told[SL_WHYS] = {
-        [SL_WHY_CACHED] = true, [SL_WHY_LISTS] = true,   [SL_WHY_BESIDE] = true,
-        [SL_WHY_HIDDEN] = true, [SL_WHY_VOLUMES] = true, [SL_WHY_LOCKER] = true,
-        [SL_WHY_AGAIN] = true
+        [SL_WHY_CACHED] = true, [SL_WHY_LISTS] = true,  [SL_WHY_MHL_UNCHECKED] = true,
+        [SL_WHY_BESIDE] = true, [SL_WHY_HIDDEN] = true, [SL_WHY_VOLUMES] = true,
+        [SL_WHY_LOCKER] = true, [SL_WHY_AGAIN] = true
     };
     struct sl_facts good = facts_of(2, 3, 3);
     struct sl_verdict v = { 0 };

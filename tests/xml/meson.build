@@ -1,2 +1,2 @@
 unit_tests = ['read']
-fuzzers = ['xml']
+fuzzers = ['xml', 'replies']

@@ -14,7 +14,7 @@ out=$work/$name usr=$work/package/usr
 
 dpkg-deb --extract "$1" "$work/package"
 mkdir -p "$out/lib" "$out/locale" "$out/licences"
-cp "$usr/bin/safelight" "$out/lib/"
+cp "$usr/bin/safelight" "$usr"/libexec/safelight/* "$out/lib/"
 cp -rL "$usr/share/locale" "$out/po"
 cp -rL "$usr/share/doc/safelight" "$out/manual"
 cp -rL /usr/lib/locale/C.utf8 "$out/locale/"
@@ -22,7 +22,8 @@ cp -rL /usr/share/common-licenses "$out/licences/"
 gcc -O2 -Wall -Wextra -Werror -static-pie -s -I"$here/../../src/common" -o "$out/safelight" \
     "$here/launcher.c"
 
-ldd "$usr/bin/safelight" >"$work/libraries"
+for program in "$out"/lib/*; do ldd "$program"; done >"$work/needed"
+sed 's/ (0x.*//' "$work/needed" | sort -u >"$work/libraries"
 if grep 'not found' "$work/libraries" >&2; then exit 1; fi
 cp -L "$(awk '$1 ~ /^\// { print $1 }' "$work/libraries")" "$out/lib/loader"
 awk '$2 == "=>" { print $3 }' "$work/libraries" | while read -r library; do

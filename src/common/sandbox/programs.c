@@ -6,7 +6,9 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/auxv.h>
 #include <unistd.h>
 
 #include "base/message.h"
@@ -31,6 +33,17 @@ static bool find(const char *folder, const char *name, char ret[SL_PATH_MAX])
     return true;
 }
 
+/* Without /proc, this uses the path that was given to exec. `ret` must be all zeros. */
+static bool find_executable(char ret[SL_PATH_MAX])
+{
+    if (readlink("/proc/self/exe", ret, SL_PATH_MAX - 1) <= 0) {
+        char *path = realpath((const char *)getauxval(AT_EXECFN), NULL);
+        (void)snprintf(ret, SL_PATH_MAX, "%s", path != NULL ? path : "");
+        free(path);
+    }
+    return ret[0] == '/';
+}
+
 void sl_layout_find(struct sl_layout *ret)
 {
     char folder[SL_PATH_MAX] = "", unused[SL_PATH_MAX];
@@ -38,13 +51,12 @@ void sl_layout_find(struct sl_layout *ret)
     *ret = (struct sl_layout){ .locale = "/usr/lib/locale/C.utf8" };
     (void)snprintf(ret->helpers, sizeof ret->helpers, "%s", sl_installed_helpers);
     (void)snprintf(ret->catalogues, sizeof ret->catalogues, "%s", sl_installed_catalogues);
-    if (readlink("/proc/self/exe", folder, sizeof folder - 1) <= 0 || folder[0] != '/')
+    if (!find_executable(folder))
         return;
-    char *name = strrchr(folder, '/');
-    *name++ = '\0';
-    if (strcmp(name, "loader") == 0) {
+    *strrchr(folder, '/') = '\0';
+    /* AT_BASE is 0 if the dynamic loader was run as a program. */
+    if (getauxval(AT_BASE) == 0 && find(folder, "loader", ret->loader)) {
         memcpy(ret->helpers, folder, sizeof folder);
-        join(folder, name, ret->loader);
         join(folder, "../po", ret->catalogues);
         join(folder, "../locale/C.utf8", ret->locale);
     } else if (find(folder, "safelight-dial", unused) || find(folder, "safelight-net", unused) ||
@@ -102,4 +114,26 @@ sl_rc sl_helper_start(const char *program, int type, struct sl_child *child, str
     return sl_child_start(sl_os_real(), &how, child) == 0
                ? SL_OK
                : sl_helper_not_started(program, errno, err);
+}
+
+sl_rc sl_helper_exec(const char *program, int argc, char *const *argv, struct sl_err *err)
+{
+    struct sl_helper_command command;
+    struct sl_err why = { 0 };
+
+    sl_helper_command(program, &command);
+    const char *const loader[] = {
+        command.layout.loader, "--library-path", "$ORIGIN", "--argv0", argv[0], command.path
+    };
+    const size_t count = sizeof loader / sizeof *loader;
+    char **portable = calloc(count + (size_t)argc, sizeof *portable);
+    if (portable == NULL)
+        return sl_fail_memory(err);
+    memcpy(portable, loader, sizeof loader);
+    memcpy(portable + count, argv + 1, (size_t)argc * sizeof *argv);
+    if (access(command.path, F_OK) == 0)
+        (void)execv(command.argv[0], command.layout.loader[0] != '\0' ? portable : argv);
+    (void)sl_helper_not_started(program, errno, &why);
+    free(portable);
+    return SL_FAIL_AS(why.kind, err, SL_E_SYSTEM, "%s", why.text);
 }

@@ -39,3 +39,7 @@ sl_rc sl_helper_start(const char *program, int type, struct sl_child *child, str
                       struct sl_err *err);
 /* Reports that `program` did not start because of the errno value `why`. Returns SL_E_RETRY. */
 sl_rc sl_helper_not_started(const char *program, int why, struct sl_err *err);
+
+/* Replaces this process with `program`, which gets the environment and all of `argv`, including
+ * argv[0]. Returns only on failure, with SL_E_SYSTEM. */
+sl_rc sl_helper_exec(const char *program, int argc, char *const *argv, struct sl_err *err);

@@ -13,13 +13,18 @@
 #include "base/message.h"
 #include "xml/xml.h"
 
-/* A declaration is shorter. */
-#define HEAD_BYTES 512u
-
 struct sl_xml_decoder {
     xmlCharEncodingHandlerPtr from;
     xmlBufferPtr raw, text;
 };
+
+void sl_xml_preload_encoding(const char *name)
+{
+    static xmlCharEncodingHandlerPtr kept;
+
+    if (kept == NULL && name[0] != '\0')
+        kept = xmlFindCharEncodingHandler(name);
+}
 
 static xmlCharEncoding encoding_shown(struct sl_view head)
 {
@@ -36,8 +41,8 @@ static bool is_wide(xmlCharEncoding e)
 static xmlDocPtr declaration_of(struct sl_view head)
 {
     static const char begins[] = "<?xml", root[] = "<a/>";
-    char text[HEAD_BYTES + sizeof root];
-    size_t look = head.len < HEAD_BYTES ? head.len : HEAD_BYTES;
+    char text[SL_XML_HEAD_BYTES + sizeof root];
+    size_t look = head.len < SL_XML_HEAD_BYTES ? head.len : SL_XML_HEAD_BYTES;
     const uint8_t *end = NULL;
 
     if (look >= sizeof begins && memcmp(head.at, begins, sizeof begins - 1) == 0)

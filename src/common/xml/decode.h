@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Converts XML documents from other encodings to UTF-8 with libxml2. Internal to the xml module.
+ * Converts XML documents from other encodings to UTF-8 with libxml2.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "base/own.h"
+
+/* Loads the converter for an encoding, and keeps it for the life of the process. iconv reads
+ * converters from files, which it cannot do in the sandbox. An unknown name has no effect. */
+void sl_xml_preload_encoding(const char *name);
 
 /* A decoder for the document that begins with `head`, which must include its XML declaration. The
  * caller owns *ret. Creation returns SL_E_BROKEN if the encoding is undeclared or unsupported. */

@@ -37,6 +37,7 @@ struct sl_xml_reader {
     unsigned spaces_of[SL_XML_PROJECT_DEPTH_MAX]; /* ... by each */
     size_t text_at[SL_XML_PROJECT_DEPTH_MAX];     /* where each one's text begins in `text` */
     struct sl_buf text; /* of all open elements; an inner one's goes before the outer's goes on */
+    struct sl_xml_attributes attributes;
     char why[PLAIN_ROOM];
 };
 
@@ -95,35 +96,13 @@ static const char *words(const xmlChar *text)
     return text != NULL ? (const char *)text : "";
 }
 
-struct sl_xml_attributes {
-    const xmlChar **at; /* name, prefix, namespace, value, end of the value */
-    int count;
-};
-
-bool sl_xml_attribute(const struct sl_xml_attributes *a, const char *name, struct sl_view *ret)
-{
-    for (int i = 0; i < a->count; i++) {
-        const xmlChar **one = a->at + 5 * (ptrdiff_t)i;
-        if (strcmp((const char *)one[0], name) != 0)
-            continue;
-        *ret = (struct sl_view){ one[3], (size_t)(one[4] - one[3]) };
-        return true;
-    }
-    return false;
-}
-
-static bool is_blank(uint8_t c)
-{
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
 /* White space between the children of one element is no text of its, however many there are. */
 static void drop_blanks(struct sl_xml_reader *r)
 {
     size_t from = r->depth > 0 ? r->text_at[r->depth - 1] : 0;
 
     for (size_t i = from; i < r->text.len; i++) {
-        if (!is_blank(r->text.at[i]))
+        if (!sl_xml_is_space(r->text.at[i]))
             return;
     }
     r->text.len = from;
@@ -156,8 +135,14 @@ static void element_begins(void *who, const xmlChar *name, const xmlChar *prefix
     r->spaces_of[r->depth] = (unsigned)space_count;
     r->text_at[r->depth] = r->text.len;
     r->depth++;
-    struct sl_xml_attributes a = { attributes, attribute_count };
-    sl_rc rc = r->ears.begins(r->ears.who, words(space), words(name), r->depth, &a, r->err);
+    r->attributes.count = (unsigned)attribute_count;
+    for (size_t i = 0; i < r->attributes.count; i++) {
+        const xmlChar **one = attributes + 5 * i; /* name, prefix, namespace, value, its end */
+        r->attributes.at[i].name = sl_view_of(words(one[0]));
+        r->attributes.at[i].value = (struct sl_view){ one[3], (size_t)(one[4] - one[3]) };
+    }
+    sl_rc rc =
+        r->ears.begins(r->ears.who, words(space), words(name), r->depth, &r->attributes, r->err);
     if (rc != SL_OK)
         stop(r, rc);
 }
@@ -403,17 +388,6 @@ static sl_rc whole_begins(void *who, const char *space, const char *name, unsign
 
     (void)a;
     return w->each(w->who, space, name, depth, (struct sl_view){ NULL, 0 }, err);
-}
-
-struct sl_view sl_xml_trimmed(struct sl_view in)
-{
-    while (in.len > 0 && is_blank(in.at[in.len - 1]))
-        in.len--;
-    while (in.len > 0 && is_blank(in.at[0])) {
-        in.at++;
-        in.len--;
-    }
-    return in;
 }
 
 static sl_rc whole_ends(void *who, const char *space, const char *name, unsigned depth,

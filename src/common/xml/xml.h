@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses untrusted XML with libxml2 in one bounded pass, without entities, DTDs, network or file
- * access. Used for S3 listings and WebDAV responses (in memory) and for MHL histories (streamed).
+ * access. It runs in the calling process, so a process that has keys uses parser.h instead.
  * Elements are matched by namespace and local name, regardless of prefix.
  */
 #pragma once
@@ -21,6 +21,13 @@
 typedef sl_rc sl_xml_each(void *who, const char *space, const char *name, unsigned depth,
                           struct sl_view text, struct sl_err *err);
 
+static inline bool sl_xml_is_space(uint8_t c)
+{
+    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
+}
+
+/* Returns whether `text` is UTF-8, without control characters other than white space. */
+bool sl_xml_string_is_valid(struct sl_view text);
 /* Returns `in` without leading and trailing white space. */
 struct sl_view sl_xml_trimmed(struct sl_view in);
 
@@ -31,10 +38,16 @@ sl_rc sl_xml_read(struct sl_view in, sl_xml_each *each, void *who, struct sl_err
 
 /* ---- streaming large documents, with attributes ---- */
 
-#define SL_XML_TAG_MAX (64u << 10) /* bytes from one '<' to the next */
+#define SL_XML_HEAD_BYTES 512u        /* an XML declaration is shorter */
+#define SL_XML_TAG_MAX    (64u << 10) /* bytes from one '<' to the next */
 
 /* The attributes of a start tag, valid only during the callback. */
-struct sl_xml_attributes;
+struct sl_xml_attributes {
+    unsigned count;
+    struct {
+        struct sl_view name, value;
+    } at[SL_XML_ATTRIBUTES_MAX];
+};
 /* Gets the value of the attribute with this local name, in any namespace or none. Returns false if
  * there is none. */
 bool sl_xml_attribute(const struct sl_xml_attributes *a, const char *name, struct sl_view *ret);

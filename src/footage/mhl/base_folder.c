@@ -81,16 +81,17 @@ static sl_rc look_through(struct seeking *s, int fd, bool encoded, struct sl_err
     struct sl_err bad = { 0 };
     ssize_t got = 1;
 
-    SL_TRY(sl_mhl_manifest_new(&ears, &m, err));
+    SL_TRY(sl_mhl_manifest_new(s->of->xml, &ears, &m, err));
     if (encoded)
         sl_mhl_manifest_decode(m);
     for (uint64_t at = 0; got > 0 && at < SL_MHL_MANIFEST_BYTES_MAX; at += (uint64_t)got) {
         got = sl_os_pread_all(s->of->os, fd, piece, sizeof piece, (off_t)at);
         if (got > 0 &&
             sl_mhl_manifest_put(m, (struct sl_view){ piece, (size_t)got }, &bad) != SL_OK)
-            return bad.rc == SL_E_SYSTEM ? sl_fail(err, bad.rc, "%s", bad.text) : SL_OK;
+            break;
     }
-    return SL_OK;
+    SL_TRY(sl_xml_parser_status(s->of->xml, err));
+    return bad.rc == SL_E_SYSTEM ? sl_fail(err, bad.rc, "%s", bad.text) : SL_OK;
 }
 
 /* ---- folders beside it ---- */

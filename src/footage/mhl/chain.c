@@ -106,18 +106,18 @@ static sl_rc ends(void *who, const char *space, const char *name, unsigned depth
     return SL_OK;
 }
 
-sl_rc sl_mhl_chain_read(struct sl_view in, struct sl_mhl_chain *ret, struct sl_err *err)
+sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct sl_mhl_chain *ret,
+                        struct sl_err *err)
 {
-    SL_AUTO_FREE(xml_reader) *xml = NULL;
     struct reading r = { 0 };
-    struct sl_xml_ears ears = { &r, begins, ends };
+    SL_AUTO_CLEAR(xml_document) xml = { .parser = parser, .bytes_max = SL_MHL_CHAIN_BYTES_MAX };
 
-    SL_TRY(sl_xml_reader_new(&ears, SL_MHL_CHAIN_BYTES_MAX, &xml, err));
-    if (sl_xml_is_encoded(in) && !sl_mhl_can_carry(in))
-        sl_xml_reader_decode(xml);
-    sl_rc rc = sl_xml_reader_put(xml, in, err);
+    xml.callbacks = (struct sl_xml_ears){ &r, begins, ends };
+    if (!sl_mhl_can_carry(in))
+        SL_TRY(sl_xml_parser_is_encoded(parser, in, &xml.encoded, err));
+    sl_rc rc = sl_xml_document_put(&xml, in, err);
     if (rc == SL_OK)
-        rc = sl_xml_reader_end(xml, err);
+        rc = sl_xml_document_end(&xml, err);
     if (rc != SL_OK) {
         sl_mhl_chain_clear(&r.chain);
         return rc;

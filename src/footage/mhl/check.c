@@ -29,8 +29,10 @@ sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check *
                                         .places = how->places,
                                         .pager = pager,
                                         .head = how->head,
+                                        .xml = &c->xml,
                                         .again = how->again,
                                         .who = how->who };
+    c->xml = (struct sl_xml_parser){ .check_cancel = how->check_cancel, .who = how->who };
     c->reads_all = how->reads_all;
     if (how->os->random(how->os->self, c->of.key, sizeof c->of.key) != 0)
         return sl_fail_errno(err, _("cannot get random bytes"));
@@ -54,6 +56,7 @@ void sl_mhl_check_free(struct sl_mhl_check *c)
     for (size_t i = 0; i < c->count; i++)
         sl_mhl_history_free(c->open[i]);
     free(c->open);
+    sl_xml_parser_clear(&c->xml);
     sl_digest_set_free(c->of.hashes);
     sl_mhl_folders_clear(&c->folders);
     sl_mhl_book_clear(&c->closed);

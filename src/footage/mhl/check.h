@@ -129,6 +129,7 @@ struct sl_mhl_check_how {
     /* Called repeatedly while a file is read again to see whether it is a missing file under
      * another name. A failure ends the check. May be NULL. */
     sl_rc (*again)(void *who, struct sl_view path, struct sl_err *err);
+    sl_rc (*check_cancel)(void *who, struct sl_err *err); /* see struct sl_xml_parser */
     /* Set this if the caller reads every file anyway, so that extra hashes cost no extra
      * reading. */
     bool reads_all;
@@ -141,7 +142,7 @@ SL_OWNED(mhl_check)
 
 /* Call this for each folder, "." first. Finishes the histories that the walk has left, and reads
  * one that starts here. Returns SL_E_SYSTEM, or SL_E_BROKEN (a manifest changed while it was read),
- * only for problems with the card or the pager. A defect in a manifest is a finding. */
+ * only for problems with the card, the pager or the XML parser. A bad manifest is a finding. */
 sl_rc sl_mhl_check_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
 
 /* Call this for a folder that the walk cannot enter. Files listed inside it are reported as not

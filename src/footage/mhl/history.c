@@ -16,7 +16,6 @@
 #include "xml/xml.h"
 
 #define PIECE_BYTES (256u << 10)
-#define HEAD_BYTES  512u /* of a list, with its XML declaration */
 #define FOLDER      "ascmhl"
 #define CHAIN       FOLDER "/ascmhl_chain.xml"
 
@@ -183,11 +182,14 @@ static size_t whole_characters(struct sl_view piece)
  * of it is looked at where it says so, since a single name may tell. */
 static sl_rc is_encoded(struct loading *l, int fd, bool *ret, struct sl_err *err)
 {
-    ssize_t got = sl_os_pread_all(l->of->os, fd, l->piece, HEAD_BYTES, 0);
+    ssize_t got = sl_os_pread_all(l->of->os, fd, l->piece, SL_XML_HEAD_BYTES, 0);
     struct sl_view piece = { l->piece, got > 0 ? (size_t)got : 0 };
+    bool declared = false;
 
     *ret = false;
-    if (got >= 0 && !sl_xml_is_encoded(piece))
+    if (got > 0)
+        SL_TRY(sl_xml_parser_is_encoded(l->of->xml, piece, &declared, err));
+    if (got >= 0 && !declared)
         return SL_OK;
     for (uint64_t at = 0; got > 0 && !*ret && at < SL_MHL_MANIFEST_BYTES_MAX; at += piece.len) {
         got = sl_os_pread_all(l->of->os, fd, l->piece, PIECE_BYTES, (off_t)at);
@@ -323,7 +325,7 @@ static sl_rc read_list(struct loading *l, int fd, struct sl_mhl_link *link, stru
     (void)list_begins(l, &bad);
     SL_TRY(named_above(l, &named, err));
     named |= link != NULL ? SL_HASH_BIT(link->by) : 0;
-    SL_TRY(sl_mhl_manifest_new(&ears, &m, err));
+    SL_TRY(sl_mhl_manifest_new(l->of->xml, &ears, &m, err));
     SL_TRY(is_encoded(l, fd, &encoded, err));
     if (encoded)
         sl_mhl_manifest_decode(m);
@@ -333,6 +335,7 @@ static sl_rc read_list(struct loading *l, int fd, struct sl_mhl_link *link, stru
         SL_TRY(sl_mhl_beside(l->of, l->list, fd, encoded, &l->meant, err));
     SL_TRY(sl_digest_set_start(l->of->hashes, SL_HASH_BIT(SL_HASH_C4) | named, err));
     SL_TRY(pump(l, fd, named != 0, m, &bad, err));
+    SL_TRY(sl_xml_parser_status(l->of->xml, err));
     sl_digest_set_end(l->of->hashes, &digests);
     bool above = differs_above(l, &digests);
     if ((link != NULL && !is_linked(link, &digests)) || above)
@@ -426,7 +429,8 @@ static sl_rc read_chain(struct loading *l, struct sl_view path, struct sl_err *e
     if (got < 0)
         return sl_fail_errno(
             err, _("cannot read the index of the checksum manifests (MHL) on the card"));
-    sl_rc rc = sl_mhl_chain_read(sl_buf_view(&text), &l->h->chain, &bad);
+    sl_rc rc = sl_mhl_chain_read(l->of->xml, sl_buf_view(&text), &l->h->chain, &bad);
+    SL_TRY(sl_xml_parser_status(l->of->xml, err));
     if (rc == SL_E_BROKEN)
         return fault(l, SL_MHL_CHAIN_BROKEN, path, bad.text, err);
     if (rc != SL_OK)

@@ -46,6 +46,7 @@ struct sl_mhl_reading_of {
     struct sl_pager *pager;
     struct sl_mhl_head head;
     struct sl_digest_set *hashes;
+    struct sl_xml_parser *xml;
     uint8_t key[SL_SHORT_KEY_BYTES];
     sl_rc (*again)(void *who, struct sl_view path, struct sl_err *err); /* see check.h */
     void *who;
@@ -106,6 +107,7 @@ sl_rc sl_mhl_moved_tell(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *
 
 struct sl_mhl_check {
     struct sl_mhl_reading_of of;
+    struct sl_xml_parser xml;
     struct sl_mhl_teller teller;
     struct sl_mhl_history **open;
     size_t count, room;

@@ -17,7 +17,7 @@ enum where { ELSEWHERE, IN_HASHES, IN_HASH, IN_FOLDER, IN_IGNORE, IN_REFERENCE }
 
 struct sl_mhl_manifest {
     struct sl_mhl_manifest_ears ears;
-    struct sl_xml_reader *xml;
+    struct sl_xml_document xml;
     bool classic, known;
     enum where where;
     struct sl_buf path, previous;
@@ -260,8 +260,8 @@ static sl_rc ends(void *who, const char *space, const char *name, unsigned depth
     return SL_OK;
 }
 
-sl_rc sl_mhl_manifest_new(const struct sl_mhl_manifest_ears *ears, struct sl_mhl_manifest **ret,
-                          struct sl_err *err)
+sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser, const struct sl_mhl_manifest_ears *ears,
+                          struct sl_mhl_manifest **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_manifest) *m = calloc(1, sizeof *m);
 
@@ -269,8 +269,9 @@ sl_rc sl_mhl_manifest_new(const struct sl_mhl_manifest_ears *ears, struct sl_mhl
     m->ears = *ears;
     m->path = sl_buf_upto(SL_XML_TEXT_MAX);
     m->previous = sl_buf_upto(SL_XML_TEXT_MAX);
-    struct sl_xml_ears heard = { m, begins, ends };
-    SL_TRY(sl_xml_reader_new(&heard, SL_MHL_MANIFEST_BYTES_MAX, &m->xml, err));
+    m->xml = (struct sl_xml_document){ .parser = parser,
+                                       .callbacks = { m, begins, ends },
+                                       .bytes_max = SL_MHL_MANIFEST_BYTES_MAX };
     *ret = SL_TAKE(m);
     return SL_OK;
 }
@@ -279,7 +280,7 @@ void sl_mhl_manifest_free(struct sl_mhl_manifest *m)
 {
     if (m == NULL)
         return;
-    sl_xml_reader_free(m->xml);
+    sl_xml_document_clear(&m->xml);
     sl_buf_clear(&m->path);
     sl_buf_clear(&m->previous);
     free(m);
@@ -287,15 +288,15 @@ void sl_mhl_manifest_free(struct sl_mhl_manifest *m)
 
 void sl_mhl_manifest_decode(struct sl_mhl_manifest *m)
 {
-    sl_xml_reader_decode(m->xml);
+    m->xml.encoded = true;
 }
 
 sl_rc sl_mhl_manifest_put(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err)
 {
-    return sl_xml_reader_put(m->xml, in, err);
+    return sl_xml_document_put(&m->xml, in, err);
 }
 
 sl_rc sl_mhl_manifest_end(struct sl_mhl_manifest *m, struct sl_err *err)
 {
-    return sl_xml_reader_end(m->xml, err);
+    return sl_xml_document_end(&m->xml, err);
 }

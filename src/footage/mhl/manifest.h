@@ -10,6 +10,7 @@
 #include "base/os.h"
 #include "base/own.h"
 #include "card/digests.h"
+#include "xml/parser.h"
 
 /* Enough for ten million files with c4 and xxh128. */
 #define SL_MHL_MANIFEST_BYTES_MAX (UINT64_C(8) << 30)
@@ -47,8 +48,8 @@ struct sl_mhl_manifest_ears { /* callbacks; all except `record` may be NULL */
 
 /* The caller owns *ret. Fails only with SL_E_SYSTEM. */
 struct sl_mhl_manifest;
-sl_rc sl_mhl_manifest_new(const struct sl_mhl_manifest_ears *ears, struct sl_mhl_manifest **ret,
-                          struct sl_err *err);
+sl_rc sl_mhl_manifest_new(struct sl_xml_parser *parser, const struct sl_mhl_manifest_ears *ears,
+                          struct sl_mhl_manifest **ret, struct sl_err *err);
 void sl_mhl_manifest_free(struct sl_mhl_manifest *m);
 SL_OWNED(mhl_manifest)
 /* Call this before the first bytes of a manifest that is not UTF-8; see sl_xml_reader_decode(). */
@@ -82,7 +83,8 @@ void sl_mhl_chain_clear(struct sl_mhl_chain *c);
 /* Parses a whole chain file. Returns SL_E_BROKEN if it is not XML or not a chain, if a link has no
  * number, valid name or readable hash, or if a limit is exceeded. The caller checks order and gaps.
  * *ret must be empty, and is unchanged on failure. */
-sl_rc sl_mhl_chain_read(struct sl_view in, struct sl_mhl_chain *ret, struct sl_err *err);
+sl_rc sl_mhl_chain_read(struct sl_xml_parser *parser, struct sl_view in, struct sl_mhl_chain *ret,
+                        struct sl_err *err);
 /* Appends the chain file's text to `out`. Every link's path must be representable in XML. */
 sl_rc sl_mhl_chain_write(const struct sl_mhl_chain *c, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_link *link, struct sl_err *err);

@@ -65,12 +65,13 @@ static sl_rc levels_of(const struct sl_mhl_reading_of *of, struct sl_view list, 
     struct sl_err bad = { 0 };
     ssize_t got = 1;
 
-    SL_TRY(sl_mhl_manifest_new(&ears, &m, err));
+    SL_TRY(sl_mhl_manifest_new(of->xml, &ears, &m, err));
     for (uint64_t at = 0; file.fd >= 0 && got > 0 && bad.rc == SL_OK; at += (uint64_t)got) {
         got = sl_os_pread_all(of->os, file.fd, piece, sizeof piece, (off_t)at);
         if (got > 0)
             (void)sl_mhl_manifest_put(m, (struct sl_view){ piece, (size_t)got }, &bad);
     }
+    SL_TRY(sl_xml_parser_status(of->xml, err));
     *ret = c.levels;
     return bad.rc == SL_E_SYSTEM ? sl_fail(err, bad.rc, "%s", bad.text) : SL_OK;
 }

@@ -90,8 +90,12 @@ static sl_rc parse_text(struct cut_parser *p, struct sl_view text, struct sl_err
 {
     SL_AUTO_CLEAR(buf) repaired = sl_buf_upto(3 * text.len);
     const bool utf8 = sl_utf8_valid(text);
+    bool encoded = false;
 
-    if (!utf8 && sl_xml_is_encoded(text))
+    /* An EDL in an old encoding does not need the XML parser. */
+    if (!utf8 && memchr(text.at, '<', text.len < 4 ? text.len : 4) != NULL)
+        SL_TRY(sl_xml_parser_is_encoded(p->xml, text, &encoded, err));
+    if (encoded)
         return cut_parse_xml(p, text, true, err);
     if (!utf8 || count_controls(text) > 0 || text.at[text.len - 1] == 0) {
         SL_TRY(cut_put_utf8(&repaired, text, err));
@@ -104,10 +108,10 @@ static sl_rc parse_text(struct cut_parser *p, struct sl_view text, struct sl_err
     return cut_parse_edl(p, text, err);
 }
 
-sl_rc sl_cut_parse(struct sl_view file, const char *shown, sl_cut_each *each, void *who,
-                   const char **format, struct sl_err *err)
+sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *shown,
+                   sl_cut_each *each, void *who, const char **format, struct sl_err *err)
 {
-    struct cut_parser p = { .shown = shown, .each = each, .who = who };
+    struct cut_parser p = { .xml = xml, .shown = shown, .each = each, .who = who };
     SL_AUTO_CLEAR(buf) converted = sl_buf_upto(SL_TEXT_ROOM(file.len));
 
     if (has_utf16_mark(file) && file.len % 2 != 0)

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "base/bytes.h"
+#include "xml/parser.h"
 
 enum sl_cut_kind { SL_CUT_VIDEO, SL_CUT_SOUND, SL_CUT_STILL };
 
@@ -24,6 +25,6 @@ typedef sl_rc sl_cut_each(void *who, const struct sl_cut_media *media, struct sl
 /* Sets *format to "edl", "fcp7", "fcpxml", "otio" or "mlt". For other text, including a complete
  * file with a syntax error, it sets NULL and never calls `each`: such text can only be scanned.
  * Returns SL_E_MISSING with the reason code "cut-empty", "cut-truncated", "cut-too-deep" or
- * "cut-binary", or the failure of `each`. `shown` names the file in messages. */
-sl_rc sl_cut_parse(struct sl_view file, const char *shown, sl_cut_each *each, void *who,
-                   const char **format, struct sl_err *err);
+ * "cut-binary", or the failure of `xml` or `each`. `shown` names the file in messages. */
+sl_rc sl_cut_parse(struct sl_xml_parser *xml, struct sl_view file, const char *shown,
+                   sl_cut_each *each, void *who, const char **format, struct sl_err *err);

@@ -9,6 +9,7 @@
 #define CUT_VALUE_MAX 4096u /* bytes of a path or name; the rest is dropped */
 
 struct cut_parser {
+    struct sl_xml_parser *xml;
     const char *shown;
     sl_cut_each *each;
     void *who;

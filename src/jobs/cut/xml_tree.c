@@ -204,18 +204,16 @@ static sl_rc end_element(void *who, const char *space, const char *name, unsigne
     return put_string(&b->tree, sl_xml_trimmed(text), err);
 }
 
-static sl_rc build(struct builder *b, struct sl_view text, bool encoded, struct sl_err *err)
+static sl_rc build(struct builder *b, struct sl_xml_parser *parser, struct sl_view text,
+                   bool encoded, struct sl_err *err)
 {
-    const struct sl_xml_ears callbacks = { b, start_element, end_element };
-    SL_AUTO_FREE(xml_reader) *reader = NULL;
+    SL_AUTO_CLEAR(xml_document) xml = { .parser = parser, .bytes_max = INT32_MAX, .project = true };
 
+    xml.callbacks = (struct sl_xml_ears){ b, start_element, end_element };
+    xml.encoded = encoded;
     SL_TRY(add_element(b, "", NULL, err));
-    SL_TRY(sl_xml_reader_new(&callbacks, INT32_MAX, &reader, err));
-    sl_xml_reader_accept_project(reader);
-    if (encoded)
-        sl_xml_reader_decode(reader);
-    SL_TRY(sl_xml_reader_put(reader, text, err));
-    SL_TRY(sl_xml_reader_end(reader, err));
+    SL_TRY(sl_xml_document_put(&xml, text, err));
+    SL_TRY(sl_xml_document_end(&xml, err));
     return index_ids(&b->tree, err);
 }
 
@@ -232,9 +230,11 @@ static bool is_truncated(const struct builder *b, struct sl_view text)
 sl_rc cut_parse_xml(struct cut_parser *p, struct sl_view text, bool encoded, struct sl_err *err)
 {
     struct builder b = { .tree.strings = sl_buf_upto(INT32_MAX), .end_tag = "</" };
-    sl_rc rc = build(&b, text, encoded, NULL);
+    sl_rc rc = build(&b, p->xml, text, encoded, NULL);
 
-    if (rc == SL_OK && b.format != NULL) {
+    if (p->xml->failure.rc != SL_OK) {
+        rc = sl_xml_parser_status(p->xml, err);
+    } else if (rc == SL_OK && b.format != NULL) {
         p->format = b.format->name;
         rc = b.format->report(p, &b.tree, err);
     } else if (rc == SL_E_BROKEN && b.too_deep) {

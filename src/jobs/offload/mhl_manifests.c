@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "card/camera_index.h"
 #include "offload/internal.h"
+#include "xml/parser.h"
 
 #define FOLDER "ascmhl"
 #define CHAIN  FOLDER "/ascmhl_chain.xml"
@@ -103,6 +104,30 @@ static void judge_older_indexes(struct lists *l)
             keep_words(l, i < SL_LISTS_SHOWN ? l->older_shown[i] : "");
 }
 
+static sl_rc check_cancel(void *who, struct sl_err *err)
+{
+    const struct lists *l = who;
+
+    return sl_reporter_go_on(l->of->in->voice, err);
+}
+
+static bool is_checking(const struct lists *l)
+{
+    return l->check != NULL && l->parser_failure.rc == SL_OK;
+}
+
+/* Without the XML parser the check ends and the card is not safe to format, but the footage is
+ * still saved. Any other failure ends the offload. */
+static sl_rc check_failed(struct lists *l, const struct sl_err *why, struct sl_err *err)
+{
+    if (!sl_xml_is_program_failure(why))
+        return SL_FAIL_AS(why->kind, err, why->rc, "%s", why->text);
+    l->parser_failure = *why;
+    l->writes = l->writer != NULL; /* only a generation that is begun is completed */
+    l->of->in->voice->say(l->of->in->voice->who, SL_SAY_WARNING, why->text);
+    return SL_OK;
+}
+
 sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
 {
     struct lists *l = &o->lists;
@@ -111,7 +136,9 @@ sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
                                     .os = o->os,
                                     .each = found,
                                     .who = l,
+                                    .check_cancel = check_cancel,
                                     .reads_all = true };
+    struct sl_err why = { 0 };
 
     if (l->seeing.rc == SL_E_USAGE) { /* more than can be compared with: no reason not to offload */
         keep_words(l, l->seeing.text);
@@ -121,8 +148,8 @@ sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
         return sl_fail(err, l->seeing.rc, "%s", l->seeing.text);
     l->of = o;
     l->writes = writes && !l->in_the_way && o->in->copies == NULL;
-    if (l->places.count > 0)
-        SL_TRY(sl_mhl_check_new(&how, &l->check, err));
+    if (l->places.count > 0 && sl_mhl_check_new(&how, &l->check, &why) != SL_OK)
+        SL_TRY(check_failed(l, &why, err));
     return sl_digest_set_new(&l->hashes, err);
 }
 
@@ -203,11 +230,12 @@ sl_rc sl_lists_folder(struct offload *o, struct sl_err *err)
     struct lists *l = &o->lists;
     const struct sl_card_item *item = o->reader.item;
     struct sl_view path = sl_card_path(item);
+    struct sl_err why = { 0 };
 
     if (o->reader.at_made != NULL)
         return SL_OK;
-    if (l->check != NULL)
-        SL_TRY(sl_mhl_check_folder(l->check, path, err));
+    if (is_checking(l) && sl_mhl_check_folder(l->check, path, &why) != SL_OK)
+        SL_TRY(check_failed(l, &why, err));
     if (l->writes && l->writer == NULL)
         SL_TRY(begin_generation(o, err));
     return l->writer != NULL ? sl_mhl_writer_folder(l->writer, path, item->stamp.mtime_s, err)
@@ -218,7 +246,7 @@ sl_rc sl_lists_closed(struct offload *o, struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
 
-    return o->lists.check != NULL && (item->type == SL_CARD_SYSTEM || item->type == SL_CARD_UNREAD)
+    return is_checking(&o->lists) && (item->type == SL_CARD_SYSTEM || item->type == SL_CARD_UNREAD)
                ? sl_mhl_check_closed(o->lists.check, sl_card_path(item), err)
                : SL_OK;
 }
@@ -232,7 +260,7 @@ sl_rc sl_lists_file(struct offload *o, struct sl_err *err)
     l->running = 0;
     if (o->reader.at_made != NULL)
         return SL_OK;
-    if (l->check != NULL)
+    if (is_checking(l))
         SL_TRY(sl_mhl_check_wants(l->check, sl_card_path(o->reader.item), &wants, err));
     if (l->writer != NULL)
         wants |= hashes_of(o);
@@ -250,6 +278,11 @@ bool sl_lists_replace(const struct offload *o)
 {
     return o->reader.at_made == NULL && o->lists.extends &&
            strcmp(o->reader.item->path, o->lists.chain_path) == 0;
+}
+
+bool sl_lists_generation_skipped(const struct offload *o)
+{
+    return o->lists.parser_failure.rc != SL_OK && o->lists.writer == NULL;
 }
 
 static sl_rc write_file(struct lists *l, const struct sl_card_item *item,
@@ -281,8 +314,10 @@ sl_rc sl_lists_file_ends(struct offload *o, const struct sl_content_digest *d, s
     l->ended = all;
     if (sl_lists_replace(o))
         memcpy(l->chain_was, d->sha256, sizeof l->chain_was);
-    if (l->check != NULL)
+    if (is_checking(l))
         SL_TRY(sl_mhl_check_file(l->check, sl_card_path(item), item->stamp.size, &all, &said, err));
+    else if (l->parser_failure.rc != SL_OK)
+        said = SL_MHL_SAYS_UNCOMPARED;
     /* A "failed" hash is never compared, so no copy of this index could be verified. */
     if (said == SL_MHL_SAYS_ALTERED && sl_camera_is_index(sl_card_path(item), item->stamp.size))
         said = SL_MHL_SAYS_REWRITTEN;
@@ -357,7 +392,8 @@ sl_rc sl_lists_end(struct offload *o, struct sl_err *err)
         SL_TRY(end_generation(o, err));
     if (l->check == NULL)
         return SL_OK;
-    SL_TRY(sl_mhl_check_end(l->check, err));
+    if (is_checking(l))
+        SL_TRY(sl_mhl_check_end(l->check, err));
     judge_older_indexes(l);
     l->counts = *sl_mhl_check_counts(l->check);
     return SL_OK;
@@ -374,6 +410,7 @@ void sl_lists_stop(struct offload *o)
     l->differing = l->deleted = l->rewritten = l->older_indexes = 0;
     l->has_new_clips = l->writes = l->extends = false;
     l->manifest = l->chain = NULL;
+    l->parser_failure = (struct sl_err){ 0 };
     l->counts = (struct sl_mhl_counts){ 0 };
 }
 
@@ -406,6 +443,10 @@ void sl_lists_tell(const struct offload *o, struct sl_facts *f)
     uint64_t agreed = l->counts.agreed + l->counts.existed, fresh = l->counts.found[SL_MHL_NEW];
     uint64_t unhashed = l->counts.found[SL_MHL_UNHASHED], moved = l->counts.found[SL_MHL_MOVED];
 
+    if (l->parser_failure.rc != SL_OK)
+        sl_facts_tell(f, SL_WHY_MHL_UNCHECKED,
+                      _("the card was not compared with its checksum manifest (MHL): %.*s"),
+                      (int)strcspn(l->parser_failure.text, "\n"), l->parser_failure.text);
     for (uint64_t i = 0; i < l->differing && i < SL_LISTS_SHOWN; i++)
         sl_facts_tell(f, SL_WHY_LISTS, "%s", l->shown[i]);
     if (l->differing > SL_LISTS_SHOWN)
@@ -413,7 +454,7 @@ void sl_lists_tell(const struct offload *o, struct sl_facts *f)
             f, SL_WHY_LISTS,
             _("%" PRIu64 " more items do not match the checksum manifests (MHL) on the card"),
             l->differing - SL_LISTS_SHOWN);
-    if (l->check != NULL && l->differing == 0 && (agreed > 0 || unhashed == 0))
+    if (is_checking(l) && l->differing == 0 && (agreed > 0 || unhashed == 0))
         sl_facts_tell(f, SL_REMARK,
                       _("files that match the checksum manifest (MHL) on the card: %" PRIu64),
                       agreed);

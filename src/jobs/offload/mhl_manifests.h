@@ -32,7 +32,8 @@ struct lists {
     bool in_the_way;     /* the card's root has a file named ascmhl */
     char chain_path[24]; /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
     /* State of the current read. */
-    struct sl_mhl_check *check; /* NULL if the card has no manifests */
+    struct sl_mhl_check *check;   /* NULL if the card has no manifests */
+    struct sl_err parser_failure; /* why the check ended early, if it did */
     struct sl_digest_set *hashes;
     unsigned running;        /* SL_HASH_BIT mask of the extra hashes for the current file */
     struct sl_digests ended; /* digests of the last file read */
@@ -65,6 +66,10 @@ void sl_lists_bytes(struct offload *o, struct sl_view bytes);
 sl_rc sl_lists_file_ends(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
 /* Returns whether the current item is the card's chain file, which our extended chain replaces. */
 bool sl_lists_replace(const struct offload *o);
+/* Returns whether the XML parser failed before a generation was begun. The card's chain file is
+ * then not replaced, so such a run cannot share a roll with a normal one: the resume digests of its
+ * parts have their first bit inverted. */
+bool sl_lists_generation_skipped(const struct offload *o);
 /* Call this at the end of the walk. Reports missing files and completes the new generation. */
 sl_rc sl_lists_end(struct offload *o, struct sl_err *err);
 /* Discards the state of the read, and keeps the results of the first walk. */

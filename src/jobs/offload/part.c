@@ -149,10 +149,12 @@ sl_rc sl_part_end(struct offload *o, struct sl_line *line, bool last, struct sl_
     struct sl_content_digest so_far = { 0 };
     if (r->in_file)
         sl_content_hash_now(r->hash, &so_far);
-    if (last) /* who goes on with a whole roll makes nothing anew */
+    if (last) { /* who goes on with a whole roll makes nothing anew */
         memcpy(p->digest, r->card_digest, sizeof p->digest);
-    else
+    } else {
         sl_reader_digest_now(r->digest, p->offset, so_far.sha256, p->digest);
+        p->digest[0] ^= sl_lists_generation_skipped(o);
+    }
     p->manifest_raw = sl_manifest_raw_bytes(r->manifest);
     SL_TRY(sl_manifest_finish(r->manifest, &p->manifest, err));
     sl_sha256_of(sl_buf_view(&p->manifest), p->manifest_hash);

@@ -120,7 +120,8 @@ static sl_rc card_again(struct offload *o, bool *agrees, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc walk_again(struct offload *o, bool *agrees, struct sl_err *err)
+/* Sets *parser_changed if the card is the same, but only one of the runs had the XML parser. */
+static sl_rc walk_again(struct offload *o, bool *agrees, bool *parser_changed, struct sl_err *err)
 {
     struct reader *r = &o->reader;
     struct sl_content_digest so_far = { 0 };
@@ -150,7 +151,10 @@ static sl_rc walk_again(struct offload *o, bool *agrees, struct sl_err *err)
             return sl_bad_file(o, &why, err); /* what was sent of it cannot be compared */
     }
     sl_reader_digest_now(r->digest, o->state.offset, so_far.sha256, digest);
+    digest[0] ^= r->items > 0 && sl_lists_generation_skipped(o);
     *agrees = memcmp(digest, o->state.digest, sizeof digest) == 0;
+    digest[0] ^= 1;
+    *parser_changed = memcmp(digest, o->state.digest, sizeof digest) == 0;
     return SL_OK;
 }
 
@@ -235,7 +239,7 @@ static bool worth_afresh(const struct offload *o)
 
 static sl_rc go_on(struct offload *o, const struct left *left, bool *goes_on, struct sl_err *err)
 {
-    bool fits = false;
+    bool fits = false, parser_changed = false;
 
     if (sl_state_sessions(&o->state) >= SL_STATE_SESSIONS_MAX)
         return start_afresh(o,
@@ -260,8 +264,13 @@ static sl_rc go_on(struct offload *o, const struct left *left, bool *goes_on, st
                               "again from the beginning"),
                             err);
     SL_TRY(sl_second_new(o->card, &o->seconds[CHECK_WORKERS], err));
-    SL_TRY(walk_again(o, goes_on, err));
+    SL_TRY(walk_again(o, goes_on, &parser_changed, err));
     sl_second_forget(o->seconds[CHECK_WORKERS]);
+    if (parser_changed)
+        return start_afresh(o,
+                            _("this run or an earlier one could not read the card's checksum "
+                              "manifest (MHL): the offload starts again from the beginning"),
+                            err);
     if (!*goes_on)
         return start_afresh(o,
                             _("the card differs from the data that an earlier run sent: the "

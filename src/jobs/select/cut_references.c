@@ -204,15 +204,24 @@ sl_rc sl_cuts_check(struct sl *sl, const struct sl_restore *job, struct sl_err *
     return SL_OK;
 }
 
+static sl_rc check_cancel(void *who, struct sl_err *err)
+{
+    const struct reader *r = who;
+
+    return sl_go_on(r->sl, err);
+}
+
 static sl_rc read_cut(struct reader *r, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(xml_parser) xml = { .check_cancel = check_cancel, .who = r };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(CUT_BYTES_MAX);
     const struct sl_shown shown = sl_show(r->file->path);
     char inner[SL_PATH_MAX + 1];
 
     SL_TRY(sl_file_read(r->sl, cut_file_of(sl_os_of(r->sl), r->file->path, inner), _("edit file"),
                         &text, err));
-    SL_TRY(sl_cut_parse(sl_buf_view(&text), shown.text, take_media, r, &r->file->format, err));
+    SL_TRY(
+        sl_cut_parse(&xml, sl_buf_view(&text), shown.text, take_media, r, &r->file->format, err));
     const bool parsed = r->file->references > 0;
     SL_TRY(sl_mentions_read(sl_buf_view(&text), r->index->most_words, take_mention, r, err));
     SL_TRY(flush_absent(r, err));

@@ -55,6 +55,7 @@ static struct row row_of(enum sl_why why)
                               "the card could not be confirmed") },
         [SL_WHY_CACHED] = { "memory", SL_VERDICT_READING, NULL },
         [SL_WHY_LISTS] = { "lists", SL_VERDICT_READING, NULL },
+        [SL_WHY_MHL_UNCHECKED] = { "mhl-unchecked", SL_VERDICT_READING, NULL },
         [SL_WHY_UNCHECKED] = { "unchecked", SL_VERDICT_PACKS,
                                _("the machine that offloaded the card has not checked every "
                                  "pack") },

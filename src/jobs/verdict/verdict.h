@@ -34,8 +34,9 @@ enum sl_why {
     SL_WHY_REVOKED,
     SL_WHY_UNSAID,
     SL_WHY_UNREAD,
-    SL_WHY_CACHED, /* caller's text */
-    SL_WHY_LISTS,  /* caller's text */
+    SL_WHY_CACHED,        /* caller's text */
+    SL_WHY_LISTS,         /* caller's text */
+    SL_WHY_MHL_UNCHECKED, /* caller's text */
     SL_WHY_UNCHECKED,
     SL_WHY_BESIDE,   /* caller's text */
     SL_WHY_HIDDEN,   /* caller's text */

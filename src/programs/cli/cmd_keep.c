@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/serve.h"
 
 const char *sl_cli_keep_page(void)
 {
@@ -86,7 +87,7 @@ static sl_rc serve(struct sl_cli *c, const struct words *w, struct sl_err *err)
     };
     struct sl_kept kept = { 0 };
 
-    SL_TRY(sl_keep_serve(c->sl, &job, &kept, err));
+    SL_TRY(sl_cli_serve_keep(c, &job, &kept, err));
     sl_cli_print(&c->out,
                  N_("stopped: the keeper holds %llu object\n",
                     "stopped: the keeper holds %llu objects\n", kept.objects),

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/serve.h"
 
 #define PORT_MAX    65535u
 #define ALONE_MAX_S 86400u
@@ -87,7 +88,7 @@ sl_rc sl_cli_web(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_fits(print, !c->out.json, "--print", "--json", err));
     job.at = c->at;
     job.print = print ? print_address : NULL;
-    sl_rc rc = sl_web_open(c->sl, &job, &done, err);
+    sl_rc rc = sl_cli_serve_web(c, &job, &done, err);
     if (rc != SL_OK && job.display && !print && !c->out.terminal && !c->out.json)
         tell_desktop(c->out.os, err);
     SL_TRY(rc);

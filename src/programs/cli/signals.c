@@ -115,6 +115,17 @@ static void on_pause(int number)
     errno = was;
 }
 
+void sl_cli_signals_block(bool block)
+{
+    static const int handled[] = { SIGINT, SIGTERM, SIGHUP, SIGUSR1, SIGTSTP };
+    sigset_t set;
+
+    (void)sigemptyset(&set);
+    for (size_t i = 0; i < sizeof handled / sizeof *handled; i++)
+        (void)sigaddset(&set, handled[i]);
+    (void)sigprocmask(block ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
+}
+
 void sl_cli_signals(struct sl *sl, const struct sl_os *os)
 {
     const char *nothing = _("safelight: there is no progress to report yet\n");
@@ -127,4 +138,5 @@ void sl_cli_signals(struct sl *sl, const struct sl_os *os)
     catch_one(SIGHUP, on_stop, (int)SA_RESETHAND, true);
     catch_one(SIGUSR1, on_question, SA_RESTART, false);
     catch_one(SIGTSTP, on_pause, SA_RESTART, true);
+    sl_cli_signals_block(false);
 }

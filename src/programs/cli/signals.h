@@ -30,3 +30,7 @@ void sl_cli_ready(enum sl_cli_ready what, struct sl_view text);
 /* Returns whether a stop was requested. Nothing is drawn after that, so that a second signal leaves
  * no progress display behind. */
 bool sl_cli_is_stopping(void);
+
+/* Blocks or unblocks the signals that have handlers. Blocked before an exec, they wait until the
+ * next program calls sl_cli_signals(). */
+void sl_cli_signals_block(bool block);

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight keep`: runs the append-only keeper server. It is separate from keep.c, so that only a
+ * program that serves needs libmicrohttpd.
+ */
+#include <stdio.h>
+
+#include "base/message.h"
+#include "context/library_state.h"
+#include "keepd/keepd.h"
+
+#define TICK_MS 200u
+
+sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *ret,
+                    struct sl_err *err)
+{
+    SL_AUTO_FREE(keepd) *k = NULL;
+    struct sl_keepd_state s = { 0 };
+    char page[SL_KEEPD_PAGE_TEXT] = "";
+
+    if (job->root == NULL || job->listen == NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("give the storage folder and the address to listen on: --root DIR "
+                         "--listen ADDR:PORT"));
+    SL_TRY(sl_keepd_new(sl->os, job->root, job->listen, job->quota, &k, err));
+    sl_keepd_state_of(k, &s);
+    sl_warn_unlocked(sl);
+    sl_tell(sl, SL_SAY_INFO,
+            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
+               "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
+               s.objects),
+            s.where, (unsigned long long)s.objects);
+    if (s.as_root)
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("the server is running as root and does not need to: an ordinary account is safer"));
+    if (s.in_memory)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
+
+    /* The words of a service end up in the system's log: there the command is named that shows the
+     * page. */
+    if (job->show_page) {
+        SL_TRY(sl_keepd_page(sl->os, job->root, page, err));
+        sl_tell(sl, SL_SAY_INFO,
+                _("this keeper's status page, for a browser on this machine (keep its address "
+                  "secret):\n"
+                  "  %s"),
+                page);
+        sl_wipe(page, sizeof page);
+    } else {
+        sl_tell(sl, SL_SAY_INFO,
+                _("to see the secret address of the keeper server's status page: safelight keep "
+                  "page --root DIR"));
+    }
+
+    /* Until somebody stops it. */
+    uint64_t told = s.disk_errors;
+    while (sl_go_on(sl, NULL) == SL_OK) {
+        sl->os->sleep_ms(sl->os->self, TICK_MS);
+        sl_keepd_tick(k);
+        sl_keepd_state_of(k, &s);
+        if (s.disk_errors > told)
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),
+                    (unsigned long long)s.disk_errors);
+        told = s.disk_errors;
+    }
+    *ret = (struct sl_kept){ .objects = s.objects, .bytes = s.used, .disk_errors = s.disk_errors };
+    (void)snprintf(ret->where, sizeof ret->where, "%s", s.where);
+    return SL_OK;
+}

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decodes the replies of safelight-xml, which a hostile file may have taken over. Depths and the
+ * names of end tags come from our own stack, so the callbacks always see a tree.
+ */
+#include "base/message.h"
+#include "sandbox/untrusted_text.h"
+#include "xml/protocol.h"
+
+/* Bytes of events for each byte of XML. "<a/>" becomes 12 bytes, and one byte of TSCII (Tamil) can
+ * become 12 of UTF-8. */
+#define GROWTH_MAX 12u
+#define NAMES_MAX  ((size_t)SL_XML_PROJECT_DEPTH_MAX * (SL_XML_TAG_MAX + 1))
+
+sl_rc sl_xml_fail_program(struct sl_err *err)
+{
+    return SL_FAIL_AS("helper-failed", err, SL_E_SYSTEM,
+                      _("the program %s, which reads XML files for Safelight, stopped working\n"
+                        "  run this command again"),
+                      SL_XML_PROGRAM);
+}
+
+static sl_rc reject_reply(struct sl_xml_document *d, struct sl_err *err)
+{
+    (void)sl_xml_fail_program(&d->parser->failure);
+    return sl_xml_parser_status(d->parser, err);
+}
+
+static struct sl_view take_string(struct sl_cur *c, size_t max)
+{
+    const struct sl_view text = sl_cur_take(c, sl_cur_u32(c));
+
+    if (c->spoilt || text.len > max || !sl_xml_string_is_valid(text))
+        c->spoilt = true;
+    return c->spoilt || text.len == 0 ? sl_view_of("") : text;
+}
+
+static sl_rc push_name(struct sl_xml_document *d, struct sl_view name, struct sl_err *err)
+{
+    SL_TRY(sl_buf_put(&d->names, name, err));
+    return sl_buf_put(&d->names, (struct sl_view){ (const uint8_t *)"", 1 }, err);
+}
+
+static sl_rc start_element(struct sl_xml_document *d, struct sl_cur *c, struct sl_xml_attributes *a,
+                           struct sl_err *err)
+{
+    const bool root = d->depth == 0;
+    const struct sl_view name = take_string(c, SL_XML_TAG_MAX);
+    const struct sl_view space = root ? take_string(c, SL_XML_TAG_MAX) : (struct sl_view){ 0 };
+
+    a->count = sl_cur_u8(c);
+    if (name.len == 0 || a->count > SL_XML_ATTRIBUTES_MAX || (root && d->has_root) ||
+        d->depth >= (d->project ? SL_XML_PROJECT_DEPTH_MAX : SL_XML_DEPTH_MAX))
+        return reject_reply(d, err);
+    for (unsigned i = 0; i < a->count; i++) {
+        a->at[i].name = take_string(c, SL_XML_TAG_MAX);
+        a->at[i].value = take_string(c, SL_XML_TAG_MAX);
+    }
+    if (c->spoilt)
+        return reject_reply(d, err);
+    if (root) {
+        d->has_root = true;
+        d->names = sl_buf_upto(space.len + 1 + NAMES_MAX);
+        SL_TRY(push_name(d, space, err));
+    }
+    const size_t at = d->name_at[d->depth++] = d->names.len;
+    SL_TRY(push_name(d, name, err));
+    const char *names = (const char *)d->names.at;
+    return d->callbacks.begins(d->callbacks.who, root ? names : "", names + at, d->depth, a, err);
+}
+
+static sl_rc end_element(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
+{
+    const struct sl_view text = take_string(c, SL_XML_TEXT_MAX);
+
+    if (c->spoilt || d->depth == 0)
+        return reject_reply(d, err);
+    const char *name = (const char *)d->names.at + d->name_at[d->depth - 1];
+    SL_TRY(d->callbacks.ends(d->callbacks.who, "", name, d->depth, text, err));
+    d->names.len = d->name_at[--d->depth];
+    return SL_OK;
+}
+
+static sl_rc report_invalid(struct sl_xml_document *d, struct sl_cur *c, struct sl_err *err)
+{
+    char shown[sizeof err->text];
+    struct sl_view message = sl_cur_take(c, sl_cur_u32(c));
+
+    if (!sl_cur_done(c) || message.len >= sizeof shown)
+        return reject_reply(d, err);
+    /* An honest message can imitate the verdict too, because it quotes the document. */
+    if (!sl_untrusted_text(sl_view_until(&message, '\n'), shown, sizeof shown) || shown[0] == '\0')
+        return sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"), "?");
+    return sl_fail(err, SL_E_BROKEN, "%s", shown);
+}
+
+sl_rc sl_xml_reply_deliver(struct sl_xml_document *d, struct sl_view reply, bool last,
+                           struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(reply);
+    struct sl_xml_attributes attributes;
+    uint8_t event = 0;
+
+    d->received += reply.len;
+    if (d->received > GROWTH_MAX * d->sent + sizeof(struct sl_err))
+        return reject_reply(d, err);
+    while ((event = sl_cur_u8(&c)) == SL_XML_START || event == SL_XML_END)
+        SL_TRY(event == SL_XML_START ? start_element(d, &c, &attributes, err)
+                                     : end_element(d, &c, err));
+    if (event == SL_XML_RESULT_INVALID)
+        return report_invalid(d, &c, err);
+    if (event == SL_XML_RESULT_NO_MEMORY) {
+        (void)SL_FAIL_AS("helper-failed", &d->parser->failure, SL_E_SYSTEM,
+                         _("out of memory while reading XML"));
+        return sl_xml_parser_status(d->parser, err);
+    }
+    const bool complete = d->has_root && d->depth == 0;
+    return event == SL_XML_RESULT_OK && sl_cur_done(&c) && (complete || !last)
+               ? SL_OK
+               : reject_reply(d, err);
+}

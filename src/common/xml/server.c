@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Answers a request: runs libxml2 on a piece of XML, and encodes the elements that it reports.
+ */
+#include "base/message.h"
+#include "xml/protocol.h"
+
+/* A full reply must not look like bad XML. */
+static sl_rc put_bytes(struct sl_buf *out, struct sl_view bytes, struct sl_err *err)
+{
+    return sl_buf_put(out, bytes, NULL) == SL_OK ? SL_OK : sl_fail_memory(err);
+}
+
+static sl_rc put_byte(struct sl_buf *out, uint8_t byte, struct sl_err *err)
+{
+    return put_bytes(out, (struct sl_view){ &byte, 1 }, err);
+}
+
+static sl_rc put_string(struct sl_buf *out, struct sl_view text, struct sl_err *err)
+{
+    uint8_t length[4];
+
+    for (size_t i = 0; i < sizeof length; i++)
+        length[i] = (uint8_t)(text.len >> (8 * i));
+    SL_TRY(put_bytes(out, (struct sl_view){ length, sizeof length }, err));
+    return put_bytes(out, text, err);
+}
+
+/* Text of exactly `max` bytes may have been truncated within a character already. */
+static struct sl_view truncated(struct sl_view text, size_t max)
+{
+    size_t last = max - 1, length = 0;
+
+    if (text.len < max)
+        return text;
+    while (last > max - 4 && (text.at[last] & 0xc0) == 0x80)
+        last--;
+    (void)sl_utf8_point((struct sl_view){ text.at + last, max - last }, &length);
+    return (struct sl_view){ text.at, last + length };
+}
+
+/* libxml2 lets some invalid UTF-8 through. That is the document's fault, not the parser's. */
+static sl_rc put_text(struct sl_buf *out, struct sl_view text, size_t max, struct sl_err *err)
+{
+    text = truncated(text, max);
+    if (!sl_xml_string_is_valid(text))
+        return sl_fail(err, SL_E_BROKEN, _("the XML is not in the encoding that it declares"));
+    return put_string(out, text, err);
+}
+
+static sl_rc put_start(void *who, const char *space, const char *name, unsigned depth,
+                       const struct sl_xml_attributes *a, struct sl_err *err)
+{
+    struct sl_xml_server *s = who;
+
+    SL_TRY(put_byte(&s->reply, SL_XML_START, err));
+    SL_TRY(put_text(&s->reply, sl_view_of(name), SL_XML_TAG_MAX, err));
+    if (depth == 1)
+        SL_TRY(put_text(&s->reply, sl_view_of(space), SL_XML_TAG_MAX, err));
+    SL_TRY(put_byte(&s->reply, (uint8_t)a->count, err));
+    for (unsigned i = 0; i < a->count; i++) {
+        SL_TRY(put_text(&s->reply, a->at[i].name, SL_XML_TAG_MAX, err));
+        SL_TRY(put_text(&s->reply, a->at[i].value, SL_XML_TAG_MAX, err));
+    }
+    s->complete = s->reply.len;
+    return SL_OK;
+}
+
+static sl_rc put_end(void *who, const char *, const char *, unsigned, struct sl_view text,
+                     struct sl_err *err)
+{
+    struct sl_xml_server *s = who;
+
+    SL_TRY(put_byte(&s->reply, SL_XML_END, err));
+    SL_TRY(put_text(&s->reply, text, SL_XML_TEXT_MAX, err));
+    s->complete = s->reply.len;
+    return SL_OK;
+}
+
+static sl_rc begin_document(struct sl_xml_server *s, const struct sl_xml_request *request)
+{
+    const struct sl_xml_ears callbacks = { s, put_start, put_end };
+
+    SL_TRY(sl_xml_reader_new(&callbacks, request->bytes_max, &s->reader, NULL));
+    if (request->project)
+        sl_xml_reader_accept_project(s->reader);
+    if (request->encoded)
+        sl_xml_reader_decode(s->reader);
+    return SL_OK;
+}
+
+/* Fails only for lack of memory. */
+static sl_rc write_reply(struct sl_xml_server *s, const struct sl_xml_request *request,
+                         struct sl_view xml)
+{
+    struct sl_err why = { 0 };
+
+    if (request->operation == SL_XML_DETECT)
+        return put_byte(&s->reply, sl_xml_is_encoded(xml), NULL);
+    if (request->first)
+        SL_TRY(begin_document(s, request));
+    const sl_rc rc = request->operation == SL_XML_PUT ? sl_xml_reader_put(s->reader, xml, &why)
+                                                      : sl_xml_reader_end(s->reader, &why);
+    if (rc != SL_E_BROKEN)
+        return rc == SL_OK ? put_byte(&s->reply, SL_XML_RESULT_OK, NULL) : rc;
+    s->reply.len = s->complete;
+    SL_TRY(put_byte(&s->reply, SL_XML_RESULT_INVALID, NULL));
+    return put_string(&s->reply, sl_view_of(why.text), NULL);
+}
+
+struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml_request *request,
+                                    struct sl_view xml)
+{
+    static const uint8_t no_memory = SL_XML_RESULT_NO_MEMORY;
+
+    if (request->first) {
+        sl_xml_server_clear(s);
+        s->reply = sl_buf_upto(SL_XML_REPLY_MAX);
+    }
+    s->reply.len = s->complete = 0;
+    return write_reply(s, request, xml) == SL_OK ? sl_buf_view(&s->reply)
+                                                 : (struct sl_view){ &no_memory, 1 };
+}
+
+void sl_xml_server_clear(struct sl_xml_server *s)
+{
+    sl_xml_reader_free(SL_TAKE(s->reader));
+    sl_buf_clear(&s->reply);
+}

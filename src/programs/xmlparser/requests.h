@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The main loop of safelight-xml.
+ */
+#pragma once
+
+/* Returns when the socket ends, or a request does not fit in memory. */
+void sl_xml_answer_requests(int socket);

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * safelight.exe is a single file, so it serves the window itself.
+ */
+#include "cli/serve.h"
+
+sl_rc sl_cli_serve_web(struct sl_cli *c, const struct sl_web *job, struct sl_web_done *ret,
+                       struct sl_err *err)
+{
+    return sl_web_open(c->sl, job, ret, err);
+}
