@@ -22,7 +22,7 @@
 struct sl_dial_target {
     char host[256]; /* a name, or an address without brackets; "": it may not connect */
     uint32_t port;
-    char agent[108]; /* path of the SSH agent's socket; "": it may not use the agent */
+    char agent[108]; /* absolute path of the SSH agent's socket; "": it may not use the agent */
     char user[128];  /* the account whose login the agent may sign */
 };
 
@@ -36,7 +36,9 @@ struct sl_dial_report {
 
 enum sl_dial_want { SL_DIAL_CONNECTION = 1, SL_DIAL_AGENT };
 
-/* Network process to dialler, one at a time. It is untrusted. */
+/* Network process to dialler, one at a time. It is untrusted. The dialler kills a process that
+ * sends anything else, closes this socket, or leaves its answers unread. The agent is granted once
+ * for each connection, and until the next one is requested. A forbidden request gets EPERM. */
 struct sl_dial_request {
     uint32_t want;
     uint32_t timeout_ms; /* to resolve the name and connect; at most SL_DIAL_MS_MAX */

@@ -5,6 +5,7 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <seccomp.h>
@@ -18,6 +19,8 @@
 #ifndef TCP_RTO_MAX_MS
 #define TCP_RTO_MAX_MS 44 /* since Linux 6.15 */
 #endif
+
+#define SEND_FLAGS ((uint32_t)(MSG_DONTWAIT | MSG_NOSIGNAL | MSG_MORE))
 
 /* Conditions on an argument. The kernel ignores the upper half of an int. */
 #define IS(index, value)                                                                           \
@@ -36,7 +39,6 @@ static const int ALWAYS[] = {
     SCMP_SYS(getsockname), SCMP_SYS(getpeername),
     /* memory */
     SCMP_SYS(brk), SCMP_SYS(munmap), SCMP_SYS(mremap), SCMP_SYS(mlock), SCMP_SYS(munlock),
-    SCMP_SYS(futex),
     /* time and randomness */
     SCMP_SYS(clock_gettime), SCMP_SYS(gettimeofday), SCMP_SYS(time), SCMP_SYS(clock_nanosleep),
     SCMP_SYS(nanosleep), SCMP_SYS(getrandom),
@@ -63,8 +65,11 @@ static const struct {
     { SCMP_SYS(fcntl), 1, { IS(1, F_GETFD) } },
     { SCMP_SYS(fcntl), 1, { IS(1, F_SETFD) } },
     { SCMP_SYS(ioctl), 1, { IS(1, FIONREAD) } },
-    /* With an address and MSG_FASTOPEN, sendto() would connect. */
-    { SCMP_SYS(sendto), 2, { LACKS(3, MSG_FASTOPEN), LACKS(4, UINT64_MAX) } },
+    /* One thread never waits for another, but pthread_once() wakes any that might. */
+    { SCMP_SYS(futex), 1, { IS(1, FUTEX_WAKE_PRIVATE) } },
+    /* With an address and MSG_FASTOPEN, sendto() would connect. Rarely used flags such as MSG_OOB
+     * expose more of the kernel. */
+    { SCMP_SYS(sendto), 2, { LACKS(3, ~SEND_FLAGS), LACKS(4, UINT64_MAX) } },
     { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_KEEPALIVE) } },
     { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_RCVTIMEO) } },
     { SCMP_SYS(setsockopt), 2, { IS(1, SOL_SOCKET), IS(2, SO_SNDTIMEO) } },

@@ -48,6 +48,8 @@ ssize_t sl_socket_receive(int fd, uint8_t *to, size_t count, unsigned ms)
     struct iovec data = { to, count };
     struct msghdr message = { .msg_iov = &data, .msg_iovlen = 1 };
 
+    if (count == 0) /* recvmsg() would return 0, as it does at the end */
+        return 0;
     wait_for(fd, POLLIN, ms);
     ssize_t got = recvmsg(fd, &message, MSG_DONTWAIT);
     if (got < 0 && errno == EAGAIN)
