@@ -309,8 +309,8 @@ static const char *missing_feature = "";
 static void landlock__alone_guards_files_and_processes_if_present(void)
 {
     if (strcmp(missing_feature, "landlock") == 0)
-        CHECK(!sl_landlock_available());
-    if (!sl_landlock_available()) {
+        CHECK(sl_landlock_is_missing());
+    if (sl_landlock_is_missing()) {
         CHECK_EQ(attempt(open_a_file, only_landlock), WORKED);
         return;
     }

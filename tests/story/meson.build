@@ -85,6 +85,7 @@ foreach story, suites : {
   '95-keepers-anywhere': ['long'],
   '95-through-the-years': ['long'],
   '96-onion': ['long'],
+  '96-without-landlock': ['main'],
   # Checking, adding and moving keepers.
   '90-check': ['main'],
   '90-health': ['long'],

@@ -10,6 +10,7 @@
 #include "keeper/internal.h"
 #include "keeper/remote_requests.h"
 #include "keeper/server_test.h"
+#include "sandbox/confine.h"
 
 static sl_rc open_remote(struct sl_keeper *, const struct sl_keeper_at *, struct sl_err *err)
 {
@@ -49,4 +50,9 @@ sl_rc sl_remote_known_key(struct sl_view, const char *, char[SL_FINGERPRINT_TEXT
                           struct sl_err *err)
 {
     return sl_no_servers(SL_E_REFUSED, err);
+}
+
+bool sl_landlock_is_missing(void)
+{
+    return false;
 }

@@ -23,7 +23,8 @@ struct sl_landlock_path {
     bool run;         /* it may be executed as well as read */
 };
 
-bool sl_landlock_available(void);
+/* Whether helper programs have to run without Landlock. False on systems that have no helpers. */
+bool sl_landlock_is_missing(void);
 /* Sets no_new_privs, and forbids access to all other files. Succeeds without the second step if
  * the kernel has no Landlock. */
 bool sl_landlock_restrict(const struct sl_landlock_path *allowed, size_t count);

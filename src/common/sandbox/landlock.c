@@ -17,9 +17,9 @@ static long abi_version(void)
     return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION);
 }
 
-bool sl_landlock_available(void)
+bool sl_landlock_is_missing(void)
 {
-    return abi_version() >= 1;
+    return abi_version() < 1;
 }
 
 /* Version 1 has 13 rights. Version 2 adds REFER, 3 TRUNCATE, and 5 IOCTL_DEV. */

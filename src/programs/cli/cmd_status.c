@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
+#include "sandbox/confine.h"
 
 const char *sl_cli_status_page(void)
 {
@@ -71,6 +72,14 @@ static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
                      (unsigned long long)l->behind);
     if (l->note[0] != '\0')
         sl_cli_print(o, "    %s\n", l->note);
+}
+
+static bool lacks_landlock(const struct sl_status *s)
+{
+    for (unsigned i = 0; i < s->keeper_count; i++)
+        if (strcmp(s->lines[i].kind, "folder") != 0)
+            return sl_landlock_is_missing();
+    return false;
 }
 
 static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted)
@@ -335,6 +344,11 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
     sl_cli_print_raids(c, s, distrusted_in(all));
     print_people(o, s);
     sl_cli_only_key(c, s->only_key);
+    if (lacks_landlock(s))
+        sl_cli_sentence(
+            o, "%s",
+            _("this system lacks Landlock, so server names are looked up outside the sandbox\n"
+              "  backups still work; for this protection, use a Linux kernel with Landlock\n"));
     if (s->can_read) {
         SL_TRY(print_rolls(o, all, err));
         SL_TRY(print_revoked(c, all, err));
@@ -443,6 +457,8 @@ static void write_json(const struct sl_cli *c, struct sl_json_pen *p, struct sho
     sl_cli_pen_name(p, "production", "production64", s->production);
     sl_json_bool(p, "can_read", s->can_read);
     sl_json_word(p, "only_key", sl_cli_only_key_word(s->only_key));
+    if (lacks_landlock(s))
+        sl_json_bool(p, "no_landlock", true);
     sl_json_u64(p, "need", s->need);
     sl_json_u64(p, "lockers", s->locker_count);
     sl_json_u64(p, "waiting_objects", s->waiting_objects);
