@@ -6,8 +6,8 @@
 
 /* global _, amount, APART, big, button, date, draw, footage, givingAbove, go, heading, isRefused,
    itSaid, keeperReport, make, named, nameOf, pathOf, pendingView, question, reasonForm, run,
-   saveClip, saveCut, saveProxies, saveRequest, saveRoll, say, searchForm, searchView, show, soft,
-   stage, tooFewKeepers, unlock, warning, whatFailed, within */
+   runListing, saveClip, saveCut, saveProxies, saveRequest, saveRoll, say, searchForm, searchView,
+   show, soft, stage, tooFewKeepers, unlock, warning, whatFailed, within */
 /* exported leaveFilm */
 
 /**
@@ -177,7 +177,7 @@ async function openRoll(roll) {
     if (!roll.readable)
         return;
     const lists = await Promise.all([roll, ...smallRolls(roll)].map((one) =>
-        run("files", { what: one.path }, watching.key)));
+        runListing(() => watching.roll === roll, "files", { what: one.path }, watching.key)));
     if (watching.roll === roll)
         Object.assign(watching,
             { list: lists[0], files: lists.flatMap((list) => entriesOf(list, "file")) });

@@ -108,8 +108,19 @@ function trouble(words, answer) {
         button("again", _("Try again"), done, "main")]);
 }
 
+/**
+ * Whether the passphrase was missing or wrong. Other errors may mention it too.
+ * @param {Told} answer
+ */
+function needsPassphrase(answer) {
+    return /wrong passphrase|passphrase is (needed|empty|over)/.test(answer.error || "");
+}
+
 /** @param {Told} answer */
 function whatFailed(answer) {
+    if (answer.error_kind === "unlock-memory")
+        return [big(_("There is too little free memory. Close other programs, and try again.")),
+            itSaid([answer.error])];
     if (answer.status === 400)
         return big(_("A disk was unplugged. Plug it in again."));
     if (answer.exit === 6)
@@ -134,7 +145,7 @@ async function unlock(key) {
             held.set(key.id, open);
             return open;
         }
-        if (!/passphrase/.test(answer.error || "")) {
+        if (!needsPassphrase(answer)) {
             await trouble(() => say(_("%s cannot be unlocked"), key.name), answer);
             return undefined;
         }

@@ -5,9 +5,10 @@
 "use strict";
 
 /* global _, alias, answerRequestFiles, askFiles, back, big, button, bytesOf, codeOf, compareCode,
-   dropAwayWarnings, explainFailure, field, form, heading, held, keyOf, make, moment, newPassphrase,
-   offerFirstRequest, ownKeyCode, pathOf, peopleHost, productionsOf, question, run, runForFile, say,
-   sendFile, sixNumbers, soft, submit, tell, typed, warning, wrong */
+   dropAwayWarnings, explainFailure, field, form, heading, held, keyOf, make, moment,
+   needsPassphrase, newPassphrase, offerFirstRequest, ownKeyCode, pathOf, peopleHost, productionsOf,
+   question, run, runForFile, say, sendFile, sixNumbers, soft, submit, tell, typed, warning,
+   wrong */
 /* exported askOwnName, contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys, sendContact */
 
 /**
@@ -39,7 +40,7 @@ async function withPassphrase(attempt) {
             return undefined;
         moment();
         const answer = await attempt(passphrase);
-        if (answer.exit === 0 || !/passphrase/.test(answer.error || ""))
+        if (answer.exit === 0 || !needsPassphrase(answer))
             return { ...answer, passphrase };
     }
 }

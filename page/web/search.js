@@ -4,7 +4,7 @@
 "use strict";
 
 /* global _, amount, APART, big, bytesOf, draw, entriesOf, field, form, go, heading, make, named,
-   nameOf, openRoll, play, run, say, soft, theFilm, typed, watching, whatFailed */
+   nameOf, openRoll, play, runListing, say, soft, theFilm, typed, watching, whatFailed */
 /* exported searchForm, searchView */
 
 const RESULTS_SHOWN = 200;
@@ -26,7 +26,8 @@ async function search(text) {
     Object.assign(watching, { found, roll: undefined, locker: undefined, playing: undefined });
     draw();
     const lists = await Promise.all(searchPatterns(text).map((pattern) =>
-        run("search", { pattern: bytesOf(pattern) }, watching.key)));
+        runListing(() => watching.found === found, "search", { pattern: bytesOf(pattern) },
+            watching.key)));
     const byPath = (/** @type {string} */ type) => [...new Map(lists.flatMap((list) =>
         entriesOf(list, type)).map((one) => [one.path, one])).values()];
     Object.assign(found, { files: byPath("file"), rolls: byPath("roll"),

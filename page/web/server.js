@@ -5,7 +5,7 @@
 "use strict";
 
 /* global draw, leftAlone, lookAround, noteRunWarnings, noteWarnings, post, stage, textOf, upload */
-/* exported hear, nameOf, pathOf, progressOf, run, UPLOAD_BYTES */
+/* exported hear, nameOf, pathOf, progressOf, run, runListing, UPLOAD_BYTES */
 
 /**
  * An object from --json (docs/reference/json.md) or from the server.
@@ -138,6 +138,28 @@ async function within(promised) {
  */
 function run(...what) {
     return within(begin(...what).then(ending));
+}
+
+/** The listings that are running. @type {Set<Promise<Told>>} */
+const listings = new Set();
+const LISTINGS_AT_ONCE = 2;
+
+/**
+ * Like run(), for jobs that every click starts. Each takes 256 MiB to unlock the key, so they
+ * wait for their turn. One that is no longer wanted by then never starts, and never answers.
+ * @param {() => boolean} isWanted
+ * @param {Parameters<typeof begin>} what
+ * @returns {Promise<Told>}
+ */
+async function runListing(isWanted, ...what) {
+    while (listings.size >= LISTINGS_AT_ONCE)
+        await within(Promise.race(listings));
+    if (!isWanted())
+        return never();
+    /** @type {Promise<Told>} */
+    const listing = begin(...what).then(ending).finally(() => listings.delete(listing));
+    listings.add(listing);
+    return within(listing);
 }
 
 let asked = 0, heard = 0;

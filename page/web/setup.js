@@ -6,9 +6,9 @@
 "use strict";
 
 /* global _, back, big, button, bytesOf, checklistView, digits, explainFailure, field, form, go,
-   heading, held, listed, make, moment, named, peopleHost, question, run, say, setupHost,
-   setupRaids, setupRules, soft, stage, storedBoxes, submit, takeSetupFiles, theTeam, tickedStored,
-   typed, warning, wrong */
+   heading, held, listed, make, moment, named, needsPassphrase, peopleHost, question, run, say,
+   setupHost, setupRaids, setupRules, soft, stage, storedBoxes, submit, takeSetupFiles, theTeam,
+   tickedStored, typed, warning, wrong */
 /* exported changeRules, closeSetup, createProduction, forgetSetups, restartSetup, theSetup */
 
 /**
@@ -195,7 +195,7 @@ async function unlockSetup({ path, disk }) {
         const answer = await runSetup(setup, "show");
         if (answer.exit === 0)
             return setup;
-        if (!/passphrase/.test(answer.error || ""))
+        if (!needsPassphrase(answer))
             return explainFailure(() => _("This step did not work"), answer).then(() => undefined);
         const again = setup.passphrase !== "";
         setup.passphrase = await question("setup-passphrase", (done) => [form("unlock",
