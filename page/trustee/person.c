@@ -129,7 +129,7 @@ static sl_rc lock(const struct sl_secret *words, struct sl_err *err)
     SL_AUTO_CLEAR(buf) sealed = { 0 };
 
     SL_TRY(sl_person_text(at_work.name, at_work.me, &text, err));
-    SL_TRY(sl_home_seal(sl_secret_expose(text), words, false, &sealed, err));
+    SL_TRY(sl_home_seal(sl_secret_expose(text), words, SL_WORK_PAGE, &sealed, err));
     at_work.key.len = 0;
     return trustee_armor(sl_buf_view(&sealed), &at_work.key, err);
 }

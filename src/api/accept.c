@@ -89,7 +89,8 @@ static sl_rc keep_person(struct accepting *a, struct sl_err *err)
         return SL_OK;
     if (a->home == NULL)
         SL_TRY(sl_people_home(a->sl, &a->job->at, true, &a->home, err));
-    return sl_home_person_keep(a->home, sl_buf_view(&a->key), err);
+    return sl_home_person_keep(a->home, sl_buf_view(&a->key), a->me.words, a->job->at.low_memory,
+                               err);
 }
 
 static sl_rc open_file(struct accepting *a, struct sl_err *err)
@@ -439,7 +440,9 @@ static sl_rc store(struct accepting *a, struct sl_vault_open *o, struct sl_accep
     SL_TRY(keep_grants(a, o, ret, err));
     if (a->found != NULL)
         SL_TRY(sl_copies_restored(a->home, a->vault, err));
-    return sl_home_store(a->home, a->vault, a->me.words, a->job->at.low_memory, err);
+    SL_TRY(sl_home_store(a->home, a->vault, a->me.words, a->job->at.low_memory, err));
+    sl_warn_home_work_factor(a->sl, a->me.words, a->home);
+    return SL_OK;
 }
 
 /* A production that is here already. Its proxy holds, or this person would be called home around
@@ -448,11 +451,10 @@ static sl_rc take_up_again(struct accepting *a, const char *alias, struct sl_err
 {
     SL_AUTO_FREE(vault) *here = NULL;
     SL_AUTO_FREE(secret) *share = NULL;
-    bool low = a->job->at.low_memory;
 
     (void)snprintf(a->vault->alias, sizeof a->vault->alias, "%s", alias);
     SL_TRY(sl_home_load_with(a->home, alias, a->me.words, &here, err));
-    SL_TRY(sl_opened_tidy(a->home, here, a->me.words, low, err)); /* what is closed stays so */
+    SL_TRY(sl_opened_tidy(a->home, here, a->me.words, err)); /* what is closed stays so */
     if (a->share.number > 0 &&
         sl_home_share_load(a->home, here, a->me.words, &share, NULL) == SL_E_MISSING)
         SL_TRY(keep_share(a, here, err)); /* a trustee who came back without it */
@@ -464,7 +466,7 @@ static sl_rc take_up_again(struct accepting *a, const char *alias, struct sl_err
         return SL_OK;
     }
     memcpy(here->net.proxy, a->vault->net.proxy, sizeof here->net.proxy);
-    return sl_home_save(a->home, here, a->me.words, low, err);
+    return sl_home_save(a->home, here, a->me.words, err);
 }
 
 /* Quorum and share, as far as the invitation alone tells. */

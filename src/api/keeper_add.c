@@ -182,7 +182,7 @@ static sl_rc make_and_save(struct sl *sl, struct sl_vault_open *o, size_t place,
     rc = sl_way_try_out(sl_os_of(sl), o->vault, place, err);
     SL_TRY(sl_note(err, rc, _("testing the new keeper '%s'"), o->vault->keepers[place].alias));
     (void)sl_right_ask(o->vault, place, k);
-    return sl_home_save(o->home, o->vault, o->words, o->low_memory, err);
+    return sl_home_save(o->home, o->vault, o->words, err);
 }
 
 static sl_rc measure(const struct sl_journal *j, struct sl_filled *ret, struct sl_err *err)

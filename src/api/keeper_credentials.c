@@ -120,5 +120,5 @@ sl_rc sl_keeper_words_keep(struct sl *sl, const struct sl_vault_open *o, size_t 
     }
     if (o->vault->role == SL_ROLE_MAKER && whose != 0) /* first: a kill may not forget who is due */
         SL_TRY(sl_words_changed(sl, o, place, whose, err));
-    return sl_home_save(o->home, now, o->words, o->low_memory, err);
+    return sl_home_save(o->home, now, o->words, err);
 }

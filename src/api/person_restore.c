@@ -64,7 +64,9 @@ static sl_rc keep_person(struct coming *c, struct sl_err *err)
         return is_own_home(c, err);
     SL_TRY(sl_people_passphrase(c->sl, &at->from, at->no_passphrase, _("your new passphrase"),
                                 &c->me.words, err));
-    return sl_home_person_store(c->home, c->name, c->me.person, c->me.words, at->low_memory, err);
+    SL_TRY(sl_home_person_store(c->home, c->name, c->me.person, c->me.words, at->low_memory, err));
+    sl_warn_home_work_factor(c->sl, c->me.words, c->home);
+    return SL_OK;
 }
 
 /* ---- the card ---- */

@@ -15,6 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (sl_age_head_read(in, &head, &err) != SL_OK)
         return 0;
+    sl_crypto_must(sl_age_work_factor(in) <= (head.scrypt ? SL_AGE_WORK_MAX : 0));
     sl_crypto_must(head.bytes <= size && head.stanza_count > 0);
     sl_crypto_must(sl_age_head_read((struct sl_view){ data, head.bytes }, &again, &err) == SL_OK);
     sl_crypto_must(again.bytes == head.bytes && again.stanza_count == head.stanza_count);

@@ -193,8 +193,8 @@ static void age__and_we_open_each_others_passphrases(void)
     CHECK_EQ(kit_open(&k, sl_buf_view(&file), 8191, &out, NULL), SL_OK);
     CHECK(foreign_same(sl_buf_view(&out), plain, 70000));
     file.len = 0;
-    CHECK_EQ(sl_age_seal_passphrase(text_view("red lamp"), SL_AGE_WORK_HOME,
-                                    (struct sl_view){ plain, 70000 }, &file, NULL),
+    CHECK_EQ(sl_age_seal_passphrase(text_view("red lamp"), 16, (struct sl_view){ plain, 70000 },
+                                    &file, NULL),
              SL_OK);
     put_file("sealed", sl_buf_view(&file));
     CHECK_EQ(run("rm -f opened; python3 key age -d -o opened sealed >log2"), 0);

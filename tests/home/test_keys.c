@@ -256,8 +256,8 @@ static void kit__reads_what_it_wrote_and_has_a_folder_that_says_nothing(void)
     struct sl_passphrase_from from = { .fd = -1, .file = words_file("open sesame\n") };
     struct sl_err err = { 0 };
 
-    CHECK_EQ(sl_kit_write(v, NULL, false, &plain, NULL), SL_OK);
-    CHECK_EQ(sl_kit_write(v, words, true, &locked, NULL), SL_OK);
+    CHECK_EQ(sl_kit_write(v, NULL, 4, &plain, NULL), SL_OK);
+    CHECK_EQ(sl_kit_write(v, words, 4, &locked, NULL), SL_OK);
     CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(plain), &NOWHERE, &got, &clear, NULL),
              SL_OK);
     CHECK(got == NULL);
@@ -287,13 +287,13 @@ static void kit__is_no_home_and_no_other_file(void)
 
     CHECK_EQ(sl_kit_read(sl_os_real(), junk, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "safelight kit") != NULL);
-    CHECK_EQ(sl_kit_write(maker, NULL, false, &text, NULL), SL_OK);
+    CHECK_EQ(sl_kit_write(maker, NULL, 4, &text, NULL), SL_OK);
     CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     sl_secret_free(SL_TAKE(text));
     CHECK_EQ(sl_age_identity_new(&reads->care_identity, NULL), SL_OK);
     sl_age_identity_recipient(reads->care_identity, &reads->care);
-    CHECK_EQ(sl_kit_write(reads, NULL, false, &text, NULL), SL_OK);
+    CHECK_EQ(sl_kit_write(reads, NULL, 4, &text, NULL), SL_OK);
     CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     CHECK(none == NULL && strstr(err.text, "contains decryption keys") != NULL);

@@ -72,7 +72,7 @@ static void load(void)
     sl_vault_free(vault);
     vault = NULL;
     CHECK_EQ(sl_home_load_with(home, "film", NULL, &vault, NULL), SL_OK);
-    CHECK_EQ(sl_opened_tidy(home, vault, NULL, true, NULL), SL_OK);
+    CHECK_EQ(sl_opened_tidy(home, vault, NULL, NULL), SL_OK);
     CHECK(vault->locker_identities[0] == NULL && vault->locker_identities[1] == NULL);
     CHECK_EQ(strays(), 0);
 }
@@ -92,7 +92,7 @@ static void opened__is_written_into_no_vault_file(void)
     CHECK_EQ(sl_opened_keep(home, vault, 1, camera, NULL), SL_E_BROKEN);
     CHECK_EQ(sl_opened_load(home, vault, 0, &vault->locker_identities[0], NULL), SL_OK);
     CHECK(vault->locker_identities[0] != NULL);
-    CHECK_EQ(sl_home_save(home, vault, NULL, true, NULL), SL_OK);
+    CHECK_EQ(sl_home_save(home, vault, NULL, NULL), SL_OK);
     CHECK_EQ(strays(), 0);
 }
 

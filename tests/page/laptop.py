@@ -4,6 +4,7 @@ plugged in, which are folders mounted for this test alone. And what runs its cas
 """
 from __future__ import annotations
 
+import functools
 import json
 import os
 import pathlib
@@ -35,6 +36,16 @@ def until(what: Callable[[], Any], told: Callable[[], Any] = str) -> Any:
     return found
 
 
+@functools.cache
+def cheap_scrypt() -> bytes:
+    """A library that makes passphrases take no time. A page cannot decrypt what it encrypts."""
+    with tempfile.TemporaryDirectory() as folder:
+        library = pathlib.Path(folder, "scrypt.so")
+        subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+                        os.environ["SL_SOURCE"] + "/tests/story/cheap_scrypt.c"], check=True)
+        return library.read_bytes()
+
+
 class Laptop:
     """One with nothing on it."""
 
@@ -51,7 +62,12 @@ class Laptop:
         self.mount("-t", "tmpfs", "-o", "mode=755", "none", str(self.memory))
         self.env = {"HOME": str(self.person), "XDG_RUNTIME_DIR": str(self.memory), "DISPLAY": ":77",
                     "TMPDIR": str(top / "tmp"), "PATH": f"{top}/bin:/usr/bin:/bin",
-                    "LANG": "C.UTF-8"}
+                    "LANG": "C.UTF-8", "LD_PRELOAD": str(top / "bin/scrypt.so")}
+        (top / "bin/scrypt.so").write_bytes(cheap_scrypt())
+
+    def use_real_scrypt(self) -> None:
+        """From here on."""
+        self.env.pop("LD_PRELOAD", None)
 
     def mount(self, *words: str) -> None:
         """Until the case is over."""
@@ -125,7 +141,7 @@ class Laptop:
         """One in this laptop's home."""
         self.home.mkdir(parents=True, mode=0o700)
         (self.top / "words").write_text(passphrase)
-        self.say("maker", "kit", "camera", "--out", self.home / "film.kit", "--low-memory",
+        self.say("maker", "kit", "camera", "--out", self.home / "film.kit",
                  "--new-passphrase-file=words" if passphrase else "--new-no-passphrase")
         (self.top / "words").unlink()
         return self.home / "film.kit"

@@ -37,7 +37,7 @@ class CountedWindow(Window):
     """A drop, and choosing a file or a list's entry, each count as one click."""
 
     def __init__(self, laptop: Laptop, effort: Effort, who: str) -> None:
-        super().__init__(laptop, "--low-memory")
+        super().__init__(laptop)
         self.effort, self.who = effort, who
 
     def click(self, what: str) -> None:

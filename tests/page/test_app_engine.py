@@ -302,6 +302,24 @@ def reads_the_productions_of_earlier_releases(page, world):
         shutil.rmtree(top)
 
 
+def creates_at_scrypt_16_and_keeps_18(page, world):
+    top = world.top / "costs"
+    top.mkdir()
+    passphrase = "gravel onion pencil harbor violin tundra\n"
+    (top / "passphrase").write_text(passphrase)
+    world.native("kit", world.locker, "--out=costs/set.kit",
+                 "--new-passphrase-file=costs/passphrase")
+    before, there = (top / "set.kit").read_bytes(), page.give(top)
+    common = ("--home", there + "/home", "--passphrase-fd=0")
+    passes(page.start(*common, "person", "new", "--name=Ed", "--out=/tmp/card", input=passphrase))
+    passes(page.start(*common, "passphrase", "change", f"--kit={there}/set.kit",
+                      "--new-passphrase-fd=0", input=passphrase * 2))
+    assert (top / "set.kit").read_bytes() != before
+    assert [(top / name).read_bytes().split()[4]
+            for name in ("home/identity.age", "set.kit")] == [b"16", b"18"]
+    page.take("costs")
+
+
 def uses_no_storage_of_the_browser(page, _world):
     text = app.PAGE.read_text("utf-8")
     for name in "indexedDB", "getDirectory(", "localStorage", "sessionStorage", "caches.":
@@ -333,7 +351,7 @@ COMMANDS = [restores_with_a_keeper_missing, fails_with_too_few_keepers,
             offloads_a_card_with_md5_and_sha1_manifests, stop_ends_a_command_as_ctrl_c_does,
             a_folder_of_a_card_that_cannot_be_listed_is_not_passed_over,
             a_keeper_on_a_server_is_away, says_what_a_browser_lacks,
-            reads_the_productions_of_earlier_releases,
+            reads_the_productions_of_earlier_releases, creates_at_scrypt_16_and_keeps_18,
             uses_no_storage_of_the_browser, the_program_writes_the_page]
 
 

@@ -35,6 +35,7 @@ class Desk:
         """`kit_on`: the kit is on this keeper's disk instead."""
         if not os.path.exists("/dev/loop-control") or shutil.which("mkfs.ext4") is None:
             raise Skip("no loop devices, or no mkfs.ext4")
+        laptop.use_real_scrypt()
         self.laptop, self.passphrase = laptop, passphrase
         self.places: dict[str, pathlib.Path] = {}
         for name in KEEPERS:

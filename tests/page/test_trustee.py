@@ -22,6 +22,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import textwrap
 from typing import Any, Callable, Iterator
 
 from browser import Browser
@@ -172,6 +173,8 @@ class Person:
     def lock(self) -> None:
         """Choose a passphrase."""
         self.shown("passphrase")
+        if len(self.read("drawn").split()) != 6:
+            raise RuntimeError("no six words are offered")
         self.type("#new", self.passphrase)
         self.type("#new-again", self.passphrase)
         self.press("form button.main")
@@ -335,6 +338,21 @@ def key_file_opens_with_age(film: Film) -> Iterator[str]:
                             capture_output=True, check=False)
     if not opened.stdout.startswith(b"SLINVIT\n"):
         yield f"{opened.stdout[:80]!r} {opened.stderr!r}"
+
+
+def creates_at_scrypt_16_and_keeps_18(person: Person, film: Film) -> Iterator[str]:
+    """The program has raised the cost in Ana's home. Its identity is a key file too."""
+    def identity_in(key: str) -> bytes:
+        return base64.b64decode(key.split("-----")[2])
+
+    raised = (film.top / "homes/ana/identity.age").read_bytes()
+    lines = textwrap.fill(base64.b64encode(raised).decode(), 64)
+    _, saved = person.accept(END.replace("END", "BEGIN") + lines + "\n" + END,
+                             (film.top / "ana.invite").read_text())
+    made = (film.top / "ana.key").read_text()
+    costs = [file.split()[4] for file in (identity_in(made), raised, identity_in(saved))]
+    if costs != [b"16", b"18", b"18"]:
+        yield f"work factors: {costs}"
 
 
 def key_file_opens_with_the_program(film: Film) -> Iterator[str]:
@@ -641,6 +659,8 @@ def main() -> int:
                         "key_file_opens_with_age": lambda: key_file_opens_with_age(film),
                         "key_file_opens_with_the_program":
                             lambda: key_file_opens_with_the_program(film),
+                        "creates_at_scrypt_16_and_keeps_18":
+                            lambda: creates_at_scrypt_16_and_keeps_18(person, film),
                         "paper_brings_the_key_back":
                             lambda: paper_brings_the_key_back(person, film),
                         "says_what_is_wrong": lambda: says_what_is_wrong(person, film),

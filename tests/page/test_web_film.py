@@ -10,6 +10,7 @@ import contextlib
 import os
 import pathlib
 import re
+import resource
 import shutil
 import subprocess
 import sys
@@ -328,10 +329,40 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     window.has("#start:not([hidden])")
 
 
+def unlocking_needs_memory(laptop: Laptop) -> None:
+    """Too little is not called a wrong passphrase, and many clicks unlock two at a time."""
+    laptop.use_real_scrypt()
+    laptop.found("")
+    laptop.card("CARD", "A001")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    laptop.say("", "passphrase", "change", "--new-passphrase-command=echo x")
+    window = Window(laptop)
+    window.click("theFilm")
+    usual = resource.getrlimit(resource.RLIMIT_DATA)
+    resource.prlimit(window.verb.pid, resource.RLIMIT_DATA, (250 << 20, usual[1]))
+    window.answer("passphrase", passphrase="x")
+    window.reads("too little free memory")
+    window.look("trouble")
+    resource.prlimit(window.verb.pid, resource.RLIMIT_DATA, usual)
+    window.click("again")
+    window.click("key-0")
+    window.answer("passphrase", passphrase="x")
+    window.has("[data-does=clip]")
+    begun = window.run("""(async () => {
+        const real = begin, roll = watching.roll;
+        let count = 0;
+        begin = (...what) => (count += what[0] === "files", real(...what));
+        await Array.from({ length: 10 }, () => openRoll({ ...roll })).pop();
+        return count;
+    })()""")
+    assert begun == 3, begun  # the first two, and then only the last
+    window.has("[data-does=clip]")
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
-        a_locker_is_asked_for,
+        a_locker_is_asked_for, unlocking_needs_memory,
         one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

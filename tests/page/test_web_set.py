@@ -222,7 +222,7 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     laptop.card("CARD", "A001")
     laptop.plug("CARD")
     laptop.plug("STICK")
-    window = Window(laptop, "--low-memory")
+    window = Window(laptop)
     window.click(GO)
     window.reads("The only key is in memory", ".box")
     assert window.text("h1") == "A001: red tape stays on"
@@ -477,7 +477,7 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     """With no stick at hand the second key is on paper."""
     laptop.plug("RED")
     laptop.plug("BLUE")
-    window = Window(laptop, "--low-memory")
+    window = Window(laptop)
     for does in ("found", "alone", "disks"):
         window.click(does)
     window.reads("Plug in one more disk.")
@@ -534,7 +534,7 @@ def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
     laptop.attach("WIN", *NTFS)
     laptop.plug("OLD")
     laptop.plug("RED")
-    window = Window(laptop, "--low-memory")
+    window = Window(laptop)
     for does in ("found", "alone", "disks"):
         window.click(does)
     window.reads("is plugged in, but not mounted. It is NTFS")
@@ -570,7 +570,7 @@ def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
     """Three keepers; the stick for the copy comes when the window was closed."""
     for name in ("RED", "BLUE", "GREY", "OLD"):
         laptop.plug(name)
-    window = Window(laptop, "--low-memory")
+    window = Window(laptop)
     for does in ("found", "alone", "disks", "on", "disk-RED", "back", "disk-OLD"):
         window.click(does)
     window.has("#at-second")
@@ -590,7 +590,7 @@ def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
     window.has("#at-copy")
     window.close()
     window.verb.wait(PATIENCE)
-    window = Window(laptop, "--low-memory")
+    window = Window(laptop)
     window.click("carry-on-0")
     window.answer("passphrase", passphrase=film)
     window.has("#at-copy")

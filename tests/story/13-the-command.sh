@@ -4,6 +4,7 @@
 # that names every option, completion), says what is wrong with words, keeps results and talk
 # apart, and its exit codes are those of the manual.
 . "$SL_SOURCE/tests/story/tap.sh"
+cheap_scrypt
 
 "$SAFELIGHT" help >help.txt
 verbs=$(sed -n '/^commands:/,/^$/s/^  \([a-z-]*\) .*/\1/p' help.txt)

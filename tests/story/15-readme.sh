@@ -4,6 +4,7 @@
 # and prints the output that the README shows. Every link in the README leads to a file.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
+cheap_scrypt
 readme=$SL_SOURCE/README.md
 
 mkdir -p bin media/a media/b media/c media/card/DCIM/100CANON

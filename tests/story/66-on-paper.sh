@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/sheet.sh"
+cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 
 mkdir ana set
@@ -44,7 +45,7 @@ that "the_maker__finds_their_own_words" types "person list" "safelight" \
 that "  and_reads_the_same" hears "verification code (administrator): ${words:?}"
 that "accept__says_that_it_stands_in_the_journal" types "trustee accept ana.invite"
 that "  in_these_words" hears "acknowledgement is recorded in the journal"
-no_passphrase() { # from here on: each command would take seconds for it
+no_passphrase() { # from here on
     "$SAFELIGHT" --home ana/.local/share/safelight passphrase change \
         --passphrase-file ana.words --new-no-passphrase
 }

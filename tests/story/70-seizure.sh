@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/canaries.sh"
+cheap_scrypt
 
 that "search__finds_every_form_in_files_names_and_images" seizure controls controls
 that "the_story__has_a_production_and_a_kit" founded_in one

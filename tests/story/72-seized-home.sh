@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 export PYTHONDONTWRITEBYTECODE=1
 echo "the words of a home" >words

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/canaries.sh"
+cheap_scrypt
 keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$@"; }
 trap 'keep stop srv 2>/dev/null; exec 9>&-; tidy' EXIT
 mkfifo alive && exec 9<>alive # servers end with this script

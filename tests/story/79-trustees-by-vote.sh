@@ -7,6 +7,7 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
+cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 
 founded() {

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+cheap_scrypt
 command -v python3 >/dev/null || no_story "no python3 here"
 echo "the old words" >old
 echo "the new words" >new
@@ -121,13 +122,9 @@ no_locker_key() { ! grep -rl 'AGE-SECRET-KEY' homes/ed; }
 that "no_key_of_a_locker__lies_open" no_locker_key
 
 # --- killed anywhere, and gone on with
-killed() { # AFTER WHO FROM TO
-    "$SAFELIGHT" --home "$work/homes/$2" --low-memory --passphrase-file "$3" passphrase change \
-        --new-passphrase-file "$4" >.heard 2>&1 </dev/null &
-    child=$!
-    sleep "$1"
-    kill -KILL $child 2>/dev/null
-    wait $child 2>/dev/null
+killed() { # NUMBER WHO FROM TO: in the call of scrypt that has this number
+    SCRYPT_KILL_AT=$1 "$SAFELIGHT" --home "$work/homes/$2" --passphrase-file "$3" \
+        passphrase change --new-passphrase-file "$4" >.heard 2>&1 </dev/null
     left=$?
     [ $left = 0 ] || [ $left = 137 ] || { cat .heard; return 1; }
     [ $left = 137 ] && kills=$((kills + 1))
@@ -135,7 +132,7 @@ killed() { # AFTER WHO FROM TO
 }
 kills=0
 goes_on() { # FROM TO: killed at many moments, each time gone on with by the old words
-    for after in 0.2 0.5 0.9; do
+    for after in 3 6 7 8 9 10 11; do
         rm -rf homes/try && cp -a homes/ana homes/try || return 1
         killed $after try "$1" "$2" || return 1
         # the old words go on; where all was done they are refused, and nothing is left to do
@@ -159,7 +156,7 @@ that "passphrase_change__goes_on_after_each_kill" goes_on old new
 that "it__was_really_killed" test $kills -gt 0
 kills=0
 from_none() { # nothing was locked when it began: what was done already is under the new words
-    for after in 0.1 0.4; do
+    for after in 1 2 3 4 5; do
         rm -rf homes/try && cp -a homes/ana homes/try || return 1
         killed $after try new new || return 1
         with new try passphrase change --new-passphrase-file new >.heard 2>&1 || {

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+cheap_scrypt
 command -v age >/dev/null || no_story "no age here"
 
 mkdir k1 k2 k3 words

@@ -11,6 +11,7 @@ if [ -z "${SL_OWN_MOUNTS:-}" ]; then
 fi
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+cheap_scrypt
 
 for top in /media /run/media /mnt; do # what is plugged into this machine is hidden
     [ ! -d $top ] || mount -t tmpfs none $top || exit 1

@@ -60,6 +60,7 @@ foreach story, suites : {
   '82-people-bad-input': ['asan'],
   '83-kits': ['long'],
   '84-passphrase-change': ['long'],
+  '84-passphrase-cost': ['main'],
   '85-entries': ['long'],
   '86-hidden-entries': ['long'],
   '87-granted': ['long'],

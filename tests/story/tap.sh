@@ -79,3 +79,9 @@ header_bytes() { # FILE: of the age header, its last line included
     dashes=$(LC_ALL=C grep -abo -m1 -- '^--- ' "$1" | cut -d: -f1)
     echo $((dashes + 48))
 }
+
+cheap_scrypt() { # from here on passphrases take no time, and `age` cannot decrypt under them
+    cc -D_GNU_SOURCE -shared -fPIC -o "$work/.scrypt.so" "$SL_SOURCE/tests/story/cheap_scrypt.c" ||
+        exit 1
+    export LD_PRELOAD="$work/.scrypt.so"
+}

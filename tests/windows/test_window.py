@@ -24,7 +24,7 @@ class Window(Screens):
 
     def __init__(self, w):
         self.report = w.prefix / "drive_c/relay.txt"
-        self.program = w.start("web", "--low-memory")
+        self.program = w.start("web")
         relay, *self.arguments = until(
             lambda: self.report.exists() and self.report.read_text("latin-1").splitlines(),
             self.program.err.read_text)

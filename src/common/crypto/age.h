@@ -26,8 +26,7 @@
 #define SL_AGE_X25519_BYTES   32u
 #define SL_AGE_RECIPIENT_TEXT 63u /* "age1..." with NUL */
 #define SL_AGE_IDENTITY_TEXT  75u /* "AGE-SECRET-KEY-1..." with NUL */
-#define SL_AGE_WORK_DEFAULT   18u /* scrypt log2(N) when the user encrypts a file, as in age */
-#define SL_AGE_WORK_HOME      16u /* kits and homes */
+#define SL_AGE_WORK_DEFAULT   18u /* scrypt log2(N) of a new file, as in age */
 #define SL_AGE_WORK_MAX       22u /* decryption rejects more, as age does (4 GiB) */
 #define SL_AGE_PASSPHRASE_MAX 4096u
 #define SL_AGE_PLAIN_MAX      (UINT64_C(1) << 62) /* bytes in one file; prevents overflow */
@@ -95,6 +94,10 @@ sl_rc sl_age_header_length(struct sl_view in, size_t *ret, struct sl_err *err);
 
 /* Reports whether a well-formed header needs a passphrase (it has a scrypt stanza). */
 sl_rc sl_age_header_wants_passphrase(struct sl_view header, bool *ret, struct sl_err *err);
+
+/* Returns the scrypt work factor of the file that starts with `in`, or 0 if no passphrase can
+ * decrypt that file. */
+unsigned sl_age_work_factor(struct sl_view in);
 
 /* Counts the stanzas of a complete header, including those of unknown type. */
 sl_rc sl_age_header_recipients(struct sl_view header, size_t *ret, struct sl_err *err);

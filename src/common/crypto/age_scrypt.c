@@ -26,9 +26,10 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
     if (crypto_pwhash_scryptsalsa208sha256_ll(words, passphrase.len, grain, salt.len, cost.n,
                                               cost.r, cost.p, ret, count) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("out of memory: processing the passphrase briefly needs %llu MiB"),
-                   (unsigned long long)(cost.n * cost.r * 128u >> 20));
+    return SL_FAIL_AS("unlock-memory", err, SL_E_SYSTEM,
+                      _("out of memory: processing the passphrase briefly needs %llu MiB\n"
+                        "  close other programs, or use a computer with more memory"),
+                      (unsigned long long)(cost.n * cost.r * 128u >> 20));
 }
 
 static sl_rc derive_wrap_key(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
@@ -41,8 +42,11 @@ static sl_rc derive_wrap_key(struct sl_view passphrase, const uint8_t salt[SL_AG
 
     memcpy(labelled, LABEL, LABEL_BYTES);
     memcpy(labelled + LABEL_BYTES, salt, SL_AGE_SALT_BYTES);
-    SL_TRY(sl_scrypt(passphrase, (struct sl_view){ labelled, sizeof labelled }, cost, key,
-                     sizeof key, err));
+    if (!sl_scrypt_cache_find(passphrase, salt, work, key)) {
+        SL_TRY(sl_scrypt(passphrase, (struct sl_view){ labelled, sizeof labelled }, cost, key,
+                         sizeof key, err));
+        sl_scrypt_cache_add(passphrase, salt, work, key);
+    }
     sl_aead_key(a, key);
     sl_wipe(key, sizeof key);
     return SL_OK;
@@ -73,6 +77,18 @@ static unsigned read_work(struct sl_view text)
         work = work < WORK_TOO_MUCH ? work : WORK_TOO_MUCH;
     }
     return work;
+}
+
+unsigned sl_age_work_factor(struct sl_view in)
+{
+    struct sl_age_head head = { 0 };
+    struct sl_age_stanza s = { 0 };
+
+    if (sl_age_head_read(in, &head, NULL) != SL_OK || !head.scrypt)
+        return 0;
+    struct sl_cur c = sl_cur_over(head.stanzas);
+    const unsigned work = sl_age_stanza_read(&c, &s, NULL) == SL_OK ? read_work(s.args[2]) : 0;
+    return work <= SL_AGE_WORK_MAX ? work : 0;
 }
 
 sl_rc sl_age_scrypt_check(const struct sl_age_stanza *s, struct sl_err *err)

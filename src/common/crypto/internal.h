@@ -130,6 +130,12 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *a, const struct sl_age_recipient *to,
 sl_rc sl_age_scrypt_wrap(struct sl_aead *a, struct sl_view passphrase, unsigned work,
                          struct sl_view file_key, struct sl_buf *out, struct sl_err *err);
 
+/* Look up and remember a derived key (scrypt_cache.h). A failure only costs time. */
+bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
+                          unsigned work, uint8_t ret[SL_AEAD_KEY_BYTES]);
+void sl_scrypt_cache_add(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
+                         unsigned work, const uint8_t key[SL_AEAD_KEY_BYTES]);
+
 /* Try to unwrap a stanza that passed its check. On SL_OK, *fits reports whether it matched, and if
  * so `file_key` is filled. A low-order share gives SL_E_BROKEN. */
 sl_rc sl_age_x25519_unwrap(struct sl_aead *a, const struct sl_age_identity *with,

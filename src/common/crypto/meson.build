@@ -24,6 +24,7 @@ sources = files(
   'md5.c',
   'recovery_phrase.c',
   'rsa.c',
+  'scrypt_cache.c',
   'secret.c',
   'sign.c',
   'siphash.c',

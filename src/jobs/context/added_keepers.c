@@ -267,7 +267,7 @@ static void save(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     sl_rc rc = vault_of(sl, j, claims, c, &next, &why);
     if (rc == SL_OK) {
         swap_keepers(o->vault, next);
-        rc = sl_home_save(o->home, o->vault, o->words, o->low_memory, &why);
+        rc = sl_home_save(o->home, o->vault, o->words, &why);
         swap_keepers(o->vault, next);
     }
     if (rc != SL_OK)

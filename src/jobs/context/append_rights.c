@@ -109,7 +109,7 @@ static void keep(struct sl *sl, struct sl_vault_open *o)
     if (rc == SL_OK)
         rc = add_missing(o->vault, now, &why);
     if (rc == SL_OK)
-        rc = sl_home_save(o->home, now, o->words, o->low_memory, &why);
+        rc = sl_home_save(o->home, now, o->words, &why);
     if (rc != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
                 _("a keeper gave this key folder an access token for writing to its journal, but "

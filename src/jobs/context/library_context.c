@@ -14,6 +14,7 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "context/library_state.h"
+#include "crypto/scrypt_cache.h"
 #include "crypto/secret.h"
 
 static_assert(ATOMIC_BOOL_LOCK_FREE == 2, "sl_stop() is called by signal handlers");
@@ -49,6 +50,7 @@ void sl_end(struct sl *sl)
         return;
     sl_held_files_clear(&sl->held);
     sl_secret_free(sl->words);
+    sl_scrypt_cache_wipe();
     free(sl->talking);
     free(sl);
 }

@@ -27,6 +27,7 @@ struct sl {
     } quiet[SL_KEEPERS_MAX + 1]; /* stalled keepers: stall_warning.c */
     bool swap_told;              /* warn only once per run */
     bool unlocked_told;
+    bool warned_of_work_factor;
     bool share_told;            /* sl_words_warn_trustee() */
     struct sl_unheard *unheard; /* held from an offload until sl_offload_done(); may be NULL */
     bool keeps_words;           /* sl_keep_passphrase() */

@@ -123,7 +123,7 @@ sl_rc sl_moved_keep(struct sl_vault_open *o, size_t place, struct sl_err *err)
     for (size_t i = 0; i < now->keeper_count; i++)
         if (sl_id_same(&now->keepers[i].id, &to->id))
             set_place(&now->keepers[i], to);
-    return sl_home_save(o->home, now, o->words, o->low_memory, err);
+    return sl_home_save(o->home, now, o->words, err);
 }
 
 static void name_shown(const struct sl_id *keeper, char ret[SHOWN_NAME])

@@ -104,7 +104,7 @@ static void open_drawer(struct sl *sl, struct sl_vault_open *o)
     struct sl_vault *v = o->vault;
     struct sl_err why = { 0 };
 
-    if (sl_opened_tidy(o->home, v, o->words, o->low_memory, &why) != SL_OK)
+    if (sl_opened_tidy(o->home, v, o->words, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
                 _("cannot remove locker keys from this key folder's production file, where an "
                   "earlier version of Safelight stored them: %s"),

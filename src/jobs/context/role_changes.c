@@ -23,7 +23,7 @@ static void become_maker(struct sl *sl, struct sl_vault_open *o)
     struct sl_err why = { 0 };
 
     o->vault->role = SL_ROLE_MAKER;
-    if (sl_home_save(o->home, o->vault, o->words, o->low_memory, &why) != SL_OK) {
+    if (sl_home_save(o->home, o->vault, o->words, &why) != SL_OK) {
         sl_tell(sl, SL_SAY_WARNING,
                 _("cannot save your new role as administrator in this key folder yet: %s"),
                 why.text);
@@ -52,7 +52,7 @@ static void note_heirs(struct sl *sl, struct sl_vault_open *o, const struct sl_j
         memcpy(h->trustees[i].alias, q->aliases[i], sizeof h->trustees[i].alias);
         h->trustees[i].recipient = q->by->is.trustees[i].card.recipient;
     }
-    if (sl_home_save(o->home, o->vault, o->words, o->low_memory, &why) != SL_OK)
+    if (sl_home_save(o->home, o->vault, o->words, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING, _("cannot save the new trustees in this key folder yet: %s"),
                 why.text);
     else
@@ -209,7 +209,7 @@ static sl_rc draw_person(struct sl_vault_open *o, struct sl_err *err)
                         &v->voice, err));
     sl_age_identity_free(v->person);
     v->person = SL_TAKE(other);
-    return sl_home_save(o->home, v, o->words, o->low_memory, err);
+    return sl_home_save(o->home, v, o->words, err);
 }
 
 /* What was dealt to a card lies at the keepers for ever: without its identity nobody opens it. The

@@ -16,6 +16,7 @@
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
 #include "home/setup_hold.h"
+#include "home/work_factor.h"
 #include "members/identity.h"
 #include "members/resume.h"
 
@@ -225,6 +226,7 @@ struct sl_home_held {
     bool in_memory; /* the first is the only key, and is in memory */
     bool way_back;
     bool low_memory;
+    unsigned work;               /* scrypt work factor for the copy */
     char path[SL_PATH_MAX + 1u]; /* of the first */
 };
 
@@ -260,6 +262,8 @@ static sl_rc hold(struct sl_home_held *h, const struct sl_home_at *at, struct sl
     h->in_memory = sl_copies_key_in_memory(open.home, open.vault);
     h->way_back = open.vault->person != NULL && is_done(open.home, open.vault, "way back");
     h->low_memory = open.low_memory;
+    if (open.words != NULL)
+        SL_TRY(sl_home_work_factor(open.home, open.low_memory, &h->work, err));
     h->words = SL_TAKE(open.words);
     if (h->key == SL_KEY_HERE)
         SL_TRY(sl_copies_note(open.home, open.vault, false, err));
@@ -330,7 +334,9 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
     SL_TRY(find_folder(h, disk, ret, &home, &copied, err));
     if (!copied) {
         SL_TRY(sl_copies_tell(home, h->copy, h->in_memory, err));
+        sl_home_inherit_work_factor(home, h->work);
         SL_TRY(sl_home_store(home, h->copy, h->words, h->low_memory, err));
+        sl_warn_home_work_factor(h->sl, h->words, home);
         SL_TRY(sl_home_read_back(home, h->copy, h->words, err));
     }
     if (!sl_copies_counts(h->sl, home, h->copy))

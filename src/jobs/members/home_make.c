@@ -15,6 +15,7 @@
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "home/setup_hold.h"
+#include "home/work_factor.h"
 #include "journal/cache.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
@@ -96,8 +97,14 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         SL_TRY(copy_opened(&open, home, err));
     if (!on_set)
         SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
+    if (!on_set && passphrase != NULL) {
+        unsigned work = 0;
+        SL_TRY(sl_home_work_factor(open.home, job->at.low_memory, &work, err));
+        sl_home_inherit_work_factor(home, work);
+    }
     SL_TRY(sl_hold_set(home, to->alias, hold, err));
     SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
+    sl_warn_home_work_factor(sl, passphrase, home);
     if (!on_set && sl_copies_counts(sl, home, to)) /* else it goes on saying it is the only one */
         (void)sl_copies_note(open.home, open.vault, true, NULL);
     sl_copies_warn(sl, open.home, open.vault);

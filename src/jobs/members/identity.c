@@ -16,6 +16,7 @@
 #include "home/keys.h"
 #include "home/passphrase.h"
 #include "home/passphrase_strength.h"
+#include "home/work_factor.h"
 
 /* On the terminal alone: what is said otherwise may end up in a log. `why`: what was wrong with the
  * one before; NULL: none was typed. */
@@ -88,6 +89,25 @@ sl_rc sl_people_new_passphrase(struct sl *sl, const struct sl_passphrase_from *f
                          "--new-passphrase-file or a similar option, or --new-no-passphrase");
 
     return none ? SL_OK : choose(sl, from, prompt, hint, ret, err);
+}
+
+void sl_warn_work_factor(struct sl *sl, const struct sl_secret *passphrase, unsigned work)
+{
+    if (passphrase == NULL || work > SL_WORK_LOW_MEMORY || sl->warned_of_work_factor)
+        return;
+    sl->warned_of_work_factor = true;
+    sl_tell(sl, SL_SAY_WARNING,
+            _("with --low-memory, a thief can guess this passphrase 8 times faster than usual\n"
+              "  use six random words, or change the passphrase later without --low-memory"));
+}
+
+void sl_warn_home_work_factor(struct sl *sl, const struct sl_secret *passphrase,
+                              struct sl_home *home)
+{
+    unsigned work = 0;
+
+    if (passphrase != NULL && sl_home_work_factor(home, true, &work, NULL) == SL_OK)
+        sl_warn_work_factor(sl, passphrase, work);
 }
 
 int64_t sl_people_now(const struct sl *sl)
@@ -172,7 +192,9 @@ sl_rc sl_people_identity(struct sl *sl, struct sl_home *home, const struct sl_ho
                                 &ret->words, err));
     sl_words_keep(sl, ret->words);
     SL_TRY(sl_age_identity_new(&ret->person, err));
-    return sl_home_person_store(home, name, ret->person, ret->words, at->low_memory, err);
+    SL_TRY(sl_home_person_store(home, name, ret->person, ret->words, at->low_memory, err));
+    sl_warn_home_work_factor(sl, ret->words, home);
+    return SL_OK;
 }
 
 void sl_person_here_clear(struct sl_person_here *p)

@@ -48,6 +48,12 @@ sl_rc sl_people_passphrase(const struct sl *sl, const struct sl_passphrase_from 
 sl_rc sl_people_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from, bool none,
                                const char *prompt, struct sl_secret **ret, struct sl_err *err);
 
+/* Warn, once per run, if --low-memory made a passphrase (NULL: none) cheaper to guess: that of a
+ * file with this work factor, or that of a home to which a file was just written. */
+void sl_warn_work_factor(struct sl *sl, const struct sl_secret *passphrase, unsigned work);
+void sl_warn_home_work_factor(struct sl *sl, const struct sl_secret *passphrase,
+                              struct sl_home *home);
+
 /* Works like sl_kit_make_one(). With `every`, it also accepts a job without lockers, which means
  * all lockers, and chooses another name if the one taken from the file name is in use. */
 sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool every,

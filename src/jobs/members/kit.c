@@ -17,6 +17,7 @@
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/lost_keepers.h"
+#include "home/work_factor.h"
 #include "journal/roles.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
@@ -266,7 +267,9 @@ static sl_rc write_it(struct making *m, struct sl_err *err)
 
     SL_TRY(sl_people_new_passphrase(m->sl, &job->new_from, job->new_no_passphrase,
                                     _("passphrase of the new kit"), &words, err));
-    SL_TRY(sl_kit_write(m->kit, words, job->at.low_memory, &file, err));
+    const unsigned work = sl_work_factor(job->at.low_memory, 0);
+    SL_TRY(sl_kit_write(m->kit, words, work, &file, err));
+    sl_warn_work_factor(m->sl, words, work);
     SL_TRY(name_it(m, err));
     warn_of_waiting(m->sl, &m->open, m->ret->alias);
     SL_TRY(sl_begun_paper(&m->begun, sl_secret_expose(file), "", NULL, err));

@@ -7,6 +7,7 @@
 #include "context/production.h"
 #include "context/stream.h"
 #include "home/keys.h"
+#include "home/work_factor.h"
 #include "members/identity.h"
 
 /* A kit is replaced in one step: the part gets its name when it is whole. */
@@ -36,7 +37,10 @@ static sl_rc change_kit(struct sl *sl, const struct sl_passphrase_new *job,
                        sl_show(job->at.kit).text);
     SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
                                     _("new passphrase of the kit"), &words, err));
-    SL_TRY(sl_kit_write(kit, words, job->at.low_memory, &resealed, err));
+    const unsigned work =
+        sl_work_factor(job->at.low_memory, sl_age_work_factor(sl_secret_expose(file)));
+    SL_TRY(sl_kit_write(kit, words, work, &resealed, err));
+    sl_warn_work_factor(sl, words, work);
     ret->files = 1;
     return replace(sl, job->at.kit, sl_secret_expose(resealed), err);
 }
@@ -59,5 +63,7 @@ sl_rc sl_passphrase_change(struct sl *sl, const struct sl_passphrase_new *job,
     SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
                                     _("your new passphrase"), &new, err));
     struct sl_words_change change = { old, new, job->at.low_memory };
-    return sl_home_reseal(home, &change, &ret->files, err);
+    SL_TRY(sl_home_reseal(home, &change, &ret->files, err));
+    sl_warn_home_work_factor(sl, new, home);
+    return SL_OK;
 }

@@ -287,6 +287,7 @@ static sl_rc store_founding(struct founding *f, struct sl_home *home, const stru
     SL_TRY(sl_founding_invite(f, done, err));
     wipe_lockers(f->vault);
     SL_TRY(sl_home_store(home, f->vault, words, f->job->at.low_memory, err));
+    sl_warn_home_work_factor(f->sl, words, home);
     sl_founding_try_out(f->sl, f->vault);
     sl_copies_warn(f->sl, home, f->vault);
     SL_TRY(sl_scribe_send(b, err));

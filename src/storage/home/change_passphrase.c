@@ -61,7 +61,9 @@ static sl_rc reseal_file(const struct run *r, const char *sealed_path, const cha
         return remove_file(r, sealed_path, err);
     struct sl_view bytes = sl_secret_expose(*text);
     if (c->new != NULL) {
-        SL_TRY(sl_home_seal(bytes, c->new, c->low_memory, &sealed, err));
+        unsigned work = 0;
+        SL_TRY(sl_home_work_factor(r->home, c->low_memory, &work, err));
+        SL_TRY(sl_home_seal(bytes, c->new, work, &sealed, err));
         bytes = sl_buf_view(&sealed);
     }
     SL_TRY(sl_shelf_replace(r->home->shelf, c->new != NULL ? sealed_path : clear_path, &bytes, 1,
@@ -119,7 +121,7 @@ static sl_rc reseal_production(void *who, const char *alias, struct sl_err *err)
     SL_TRY(sl_vault_read(sl_secret_expose(text), &v, err));
     (void)snprintf(v->alias, sizeof v->alias, "%s", alias);
     if (r->write)
-        SL_TRY(sl_opened_tidy(r->home, v, r->change->new, r->change->low_memory, err));
+        SL_TRY(sl_opened_tidy(r->home, v, r->change->new, err));
     return reseal_share(r, v, err);
 }
 
@@ -180,7 +182,8 @@ static void try_file(struct trying *t, const char *path, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    if (t->rc != SL_OK && sl_home_has(t->home, path))
+    /* A lack of memory must not be reported as the next file's wrong passphrase. */
+    if (t->rc != SL_OK && t->rc != SL_E_SYSTEM && sl_home_has(t->home, path))
         t->rc = sl_home_open_sealed(t->home, path, t->words, &text, err);
 }
 

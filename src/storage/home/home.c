@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "base/windows_paths.h"
+#include "crypto/scrypt_cache.h"
 #include "home/internal.h"
 #include "home/passphrase.h"
 
@@ -74,6 +75,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
 {
     SL_AUTO_FREE(home) *h = calloc(1, sizeof *h);
 
+    sl_scrypt_cache_enable();
     SL_TRY(sl_have(h, err));
     h->os = os;
     h->journal_held = SL_JOURNAL_HELD;
@@ -354,7 +356,10 @@ sl_rc sl_home_store(struct sl_home *h, const struct sl_vault *v, const struct sl
     if (sl_home_knows(h, v->alias))
         return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a production '%s'"),
                        h->shown, v->alias);
-    SL_TRY(sl_kit_write(v, passphrase, low_memory, &file, err));
+    unsigned work = 0;
+    if (passphrase != NULL)
+        SL_TRY(sl_home_work_factor(h, low_memory, &work, err));
+    SL_TRY(sl_kit_write(v, passphrase, work, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
     inside(path, v->alias, passphrase != NULL ? "vault.age" : "vault.txt");
     return sl_note(err, sl_shelf_put(h->shelf, path, &bytes, 1, err),
@@ -386,7 +391,7 @@ sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
 }
 
 sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
-                   bool low_memory, struct sl_err *err)
+                   struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     char path[SL_HOME_INSIDE];
@@ -394,7 +399,11 @@ sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_
 
     inside(path, v->alias, words != NULL ? "vault.age" : "vault.txt");
     SL_TRY(sl_shelf_bytes(h->shelf, path, &before, err)); /* never the other of the two */
-    SL_TRY(sl_kit_write(v, words, low_memory, &file, err));
+    /* The factor stays: raising one file of a home would slow down only its owner. */
+    unsigned work = 0;
+    if (words != NULL)
+        SL_TRY(sl_home_raise_work_factor(h, path, &work, err));
+    SL_TRY(sl_kit_write(v, words, work != 0 ? work : SL_AGE_WORK_DEFAULT, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
     return sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
                    _("writing to the key folder '%s'"), h->shown);

@@ -179,7 +179,7 @@ sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
 /* Atomically rewrites an existing production, as after adding keepers. `words` is the passphrase
  * from sl_home_load() (NULL: none). SL_E_MISSING: the home does not have this production. */
 sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
-                   bool low_memory, struct sl_err *err);
+                   struct sl_err *err);
 
 /* Opens a folder of a production ("state", "spool", "seen"), creating it if necessary. The caller
  * closes the descriptor. */

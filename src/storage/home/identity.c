@@ -81,9 +81,26 @@ static sl_rc put(struct sl_home *h, const char *name, struct sl_view bytes, stru
                    _("writing to the key folder '%s'"), h->shown);
 }
 
-sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, struct sl_err *err)
+static sl_rc put_encrypted(struct sl_home *h, const struct sl_secret *text,
+                           const struct sl_secret *words, unsigned work, struct sl_err *err)
 {
-    return put(h, SL_PERSON_SEALED, sealed, err);
+    SL_AUTO_CLEAR(buf) sealed = { 0 };
+
+    SL_TRY(sl_home_seal(sl_secret_expose(text), words, work, &sealed, err));
+    return put(h, SL_PERSON_SEALED, sl_buf_view(&sealed), err);
+}
+
+sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, const struct sl_secret *words,
+                          bool low_memory, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+    unsigned work = 0;
+
+    SL_TRY(sl_home_work_factor(h, low_memory, &work, err));
+    if (sl_age_work_factor(sealed) >= work)
+        return put(h, SL_PERSON_SEALED, sealed, err);
+    SL_TRY(sl_home_unseal(sealed, words, &text, err));
+    return put_encrypted(h, text, words, work, err);
 }
 
 sl_rc sl_person_text(const char *name, const struct sl_age_identity *person, struct sl_secret **ret,
@@ -111,14 +128,14 @@ sl_rc sl_home_person_store(struct sl_home *h, const char *name,
                            const struct sl_age_identity *person, const struct sl_secret *words,
                            bool low_memory, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = { 0 };
     SL_AUTO_FREE(secret) *text = NULL;
+    unsigned work = 0;
 
     SL_TRY(sl_person_text(name, person, &text, err));
     if (words == NULL)
         return put(h, SL_PERSON_CLEAR, sl_secret_expose(text), err);
-    SL_TRY(sl_home_seal(sl_secret_expose(text), words, low_memory, &sealed, err));
-    return sl_home_person_keep(h, sl_buf_view(&sealed), err);
+    SL_TRY(sl_home_work_factor(h, low_memory, &work, err));
+    return put_encrypted(h, text, words, work, err);
 }
 
 sl_rc sl_home_person_wipe(struct sl_home *h, struct sl_err *err)

@@ -7,12 +7,12 @@
 #include "durable/store.h"
 #include "home/home.h"
 #include "home/keys.h"
+#include "home/work_factor.h"
 
-#define SL_HOME_PATH     4096u
+#define SL_HOME_PATH   4096u
 /* encrypted size, with header and tags */
-#define SL_HOME_FILE     (SL_VAULT_TEXT_MAX + (64u << 10))
-#define SL_HOME_WORK_LOW 15u                   /* scrypt work factor with --low-memory */
-#define SL_HOME_INSIDE   (SL_ALIAS_MAX + 128u) /* bytes of a path relative to the home */
+#define SL_HOME_FILE   (SL_VAULT_TEXT_MAX + (64u << 10))
+#define SL_HOME_INSIDE (SL_ALIAS_MAX + 128u) /* bytes of a path relative to the home */
 
 #define SL_PERSON_SEALED "identity.age"
 #define SL_PERSON_CLEAR  "identity.txt"
@@ -21,7 +21,8 @@ struct sl_home {
     const struct sl_os *os;
     struct sl_shelf *shelf;
     char shown[SL_HOME_PATH];
-    size_t journal_held; /* see sl_home_journal_held() */
+    size_t journal_held;     /* see sl_home_journal_held() */
+    unsigned inherited_work; /* see sl_home_inherit_work_factor() */
 };
 
 bool sl_home_has(const struct sl_home *h, const char *path); /* whether a file exists */
@@ -38,9 +39,11 @@ sl_rc sl_home_ask_sealed(struct sl_home *h, const char *path, const struct sl_pa
                          struct sl_secret **words, struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_home_open_clear(struct sl_home *h, const char *path, struct sl_secret **ret,
                          struct sl_err *err);
-/* Encrypts with a passphrase, using the work factor for homes. This initialises *ret; the caller
- * clears it. */
-sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, bool low_memory,
+/* Raises *work to the work factor of this file, if the file exists and has a higher one. */
+sl_rc sl_home_raise_work_factor(struct sl_home *h, const char *path, unsigned *work,
+                                struct sl_err *err);
+/* Encrypts with a passphrase. This initialises *ret; the caller clears it. */
+sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, unsigned work,
                    struct sl_buf *ret, struct sl_err *err);
 /* Decrypts with a passphrase, trying each of its Unicode spellings. SL_E_REFUSED: wrong
  * passphrase. */

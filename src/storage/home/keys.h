@@ -19,12 +19,13 @@ sl_rc sl_home_person(struct sl_home *h, const struct sl_passphrase_from *from,
 sl_rc sl_home_person_with(struct sl_home *h, const struct sl_secret *words,
                           struct sl_age_identity **ret, struct sl_err *err);
 /* sl_home_person_sealed() decrypts an identity from elsewhere (a page's key file,
- * docs/format/people.md). sl_home_person_keep() stores it, still encrypted, in a home that has
- * none. */
+ * docs/format/people.md). sl_home_person_keep() stores it in a home that has
+ * none, under the same passphrase and at least the same work factor. */
 sl_rc sl_home_person_sealed(const struct sl_os *os, struct sl_view sealed,
                             const struct sl_passphrase_from *from, struct sl_secret **words,
                             struct sl_age_identity **ret, struct sl_err *err);
-sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, struct sl_err *err);
+sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, const struct sl_secret *words,
+                          bool low_memory, struct sl_err *err);
 /* Stores the owner's identity as an age identity file, with the name as a comment. If `words` is
  * NULL it has no passphrase. SL_E_REFUSED: the home already has one. */
 sl_rc sl_home_person_store(struct sl_home *h, const char *name,
@@ -55,8 +56,8 @@ sl_rc sl_home_share_wipe(struct sl_home *h, const struct sl_vault *v, struct sl_
 #define SL_KIT_FILE_MAX (SL_VAULT_TEXT_MAX + (64u << 10)) /* bytes of a kit's file */
 
 /* Returns the bytes of a vault file, encrypted with the passphrase `words`, or in plaintext if that
- * is NULL. The vault file of a write-only machine is a kit. The caller owns *ret. */
-sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, bool low_memory,
+ * is NULL. The vault file of a write-only machine is a kit. `work` is from work_factor.h. The caller owns *ret. */
+sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, unsigned work,
                    struct sl_secret **ret, struct sl_err *err);
 /* Parses a kit file, and sets the name of its folder in a home. *words is as for sl_home_load().
  * SL_E_BROKEN: the file is not a kit. SL_E_REFUSED: wrong passphrase. */

@@ -13,7 +13,7 @@
 
 static const char SEALED[] = "age-encryption.org/v1\n", CLEAR[] = "safelight-home ";
 
-sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, bool low_memory,
+sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, unsigned work,
                    struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
@@ -24,7 +24,7 @@ sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, bool
         *ret = SL_TAKE(text);
         return SL_OK;
     }
-    SL_TRY(sl_home_seal(sl_secret_expose(text), words, low_memory, &sealed, err));
+    SL_TRY(sl_home_seal(sl_secret_expose(text), words, work, &sealed, err));
     return sl_secret_copy(sl_buf_view(&sealed), ret, err);
 }
 

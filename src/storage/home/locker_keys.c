@@ -157,7 +157,7 @@ static sl_rc settle(struct sl_home *h, const struct sl_vault *v, int locker, boo
 }
 
 sl_rc sl_opened_tidy(struct sl_home *h, struct sl_vault *v, const struct sl_secret *words,
-                     bool low_memory, struct sl_err *err)
+                     struct sl_err *err)
 {
     bool strays = false, abroad = !sl_home_has_person(h);
 
@@ -170,5 +170,5 @@ sl_rc sl_opened_tidy(struct sl_home *h, struct sl_vault *v, const struct sl_secr
         sl_age_identity_free(SL_TAKE(v->locker_identities[i]));
         strays = true;
     }
-    return strays ? sl_home_save(h, v, words, low_memory, err) : SL_OK;
+    return strays ? sl_home_save(h, v, words, err) : SL_OK;
 }

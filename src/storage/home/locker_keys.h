@@ -34,4 +34,4 @@ sl_rc sl_opened_want(struct sl_home *h, const struct sl_vault *v, int locker, st
 /* Moves keys of unlocked lockers out of a vault file in the older format, and rewrites that file.
  * Most homes have none, and then nothing is written. */
 sl_rc sl_opened_tidy(struct sl_home *h, struct sl_vault *v, const struct sl_secret *words,
-                     bool low_memory, struct sl_err *err);
+                     struct sl_err *err);

@@ -27,4 +27,5 @@ sources = files(
   'state_after_verdict.c',
   'swap.c',
   'vault.c',
+  'work_factor.c',
 )

@@ -144,6 +144,7 @@ static sl_rc ask_once(const struct sl_os *os, const char *prompt, struct sl_secr
         (void)snprintf(shown, sizeof shown, "%s: ", i > 0 && line != NULL ? line + 1 : prompt);
         len = os->ask(os->self, shown, sl_secret_fill(raw), SL_AGE_PASSPHRASE_MAX);
     }
+    sl_wipe(shown, sizeof shown); /* it may offer the passphrase that was then typed */
     if (len < 0 && errno == EINTR)
         return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
     if (len < 0 && errno == EMSGSIZE)

@@ -9,10 +9,9 @@
 #include "home/passphrase.h"
 #include "text/text.h"
 
-sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, bool low_memory,
+sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, unsigned work,
                    struct sl_buf *ret, struct sl_err *err)
 {
-    unsigned work = low_memory ? SL_HOME_WORK_LOW : SL_AGE_WORK_HOME;
     SL_AUTO_FREE(secret) *one = NULL;
 
     *ret = sl_buf_upto(SL_HOME_FILE);

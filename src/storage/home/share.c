@@ -13,13 +13,16 @@ static const char *const NAMES[] = { "share-1.age", "share-2.age" };
 #define SHARE_FILES (sizeof NAMES / sizeof *NAMES)
 
 /* Under the person's words, or their key. */
-static sl_rc seal(const struct sl_vault *v, struct sl_view share, const struct sl_words_change *c,
-                  struct sl_buf *ret, struct sl_err *err)
+static sl_rc seal(struct sl_home *h, const struct sl_vault *v, struct sl_view share,
+                  const struct sl_words_change *c, struct sl_buf *ret, struct sl_err *err)
 {
     struct sl_age_recipient to;
 
-    if (c->new != NULL)
-        return sl_home_seal(share, c->new, c->low_memory, ret, err);
+    if (c->new != NULL) {
+        unsigned work = 0;
+        SL_TRY(sl_home_work_factor(h, c->low_memory, &work, err));
+        return sl_home_seal(share, c->new, work, ret, err);
+    }
     sl_age_identity_recipient(v->person, &to);
     *ret = sl_buf_upto(SHARE_SEALED_MAX);
     return sl_age_seal(&to, 1, share, ret, err);
@@ -31,7 +34,7 @@ sl_rc sl_home_share_put(struct sl_home *h, const struct sl_vault *v, const struc
     SL_AUTO_CLEAR(buf) sealed = { 0 };
     char path[SL_HOME_INSIDE];
 
-    SL_TRY(seal(v, sl_secret_expose(share), c, &sealed, err));
+    SL_TRY(seal(h, v, sl_secret_expose(share), c, &sealed, err));
     const struct sl_view bytes = sl_buf_view(&sealed);
     sl_home_inside(v, NAMES[0], path);
     SL_TRY(sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
