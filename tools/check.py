@@ -69,16 +69,18 @@ def address_sanitizer_and_tidy(runner: Runner) -> None:
 
 
 def root_then_thread_sanitizer(runner: Runner, sample: Sample) -> None:
-    """The tests that need root, the slow checkers, and the TSan build."""
+    """The tests that need root, the slow checkers, the proofs, and the TSan build."""
     runner.test(GCC, "root", 1, sample)
     run_checkers(runner, SLOW_CHECKERS)
+    runner.step("proofs", ["nice", sys.executable, TOOLS / "check_proofs.py",
+                           "--memory", CACHE / "proofs"])
     if runner.configure(TSAN) and runner.compile(TSAN, "tsan", TRANSLATIONS):
         runner.test(TSAN, "tsan", CORES, sample)
 
 
 def install_second_tier() -> None:
     """Called only after the first tier, so that a bare system proves that tier's package list."""
-    groups = ["sanitizers", "all", "windows"]
+    groups = ["sanitizers", "all", "proofs", "windows"]
     if subprocess.run([TOOLS / "need.sh", *groups], check=False).returncode != 0:
         raise RuntimeError("the packages of the second tier could not be installed")
 
