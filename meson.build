@@ -136,10 +136,10 @@ if 'cli' in module_dep
     helpers += executable(name, 'src/programs' / module / 'main.c',
       dependencies: module_dep[module], install: true, install_dir: helpers_dir)
   endforeach
-  # These two differ only in how `keep` and `web` serve: see cli/serve.h.
+  # `safelight` execs this program for the servers of `keep` and `web`: see cli/serve.h.
   helpers += executable('safelight-serve', 'src/programs/cli/main.c',
-    'src/programs/cli/serve_here.c', link_with: xml_process,
-    dependencies: module_dep['cli'], install: true, install_dir: helpers_dir)
+    'src/programs/cli/serve_here.c', 'src/programs/cli/command_table.c', c_args: '-DSL_SERVERS_ONLY',
+    link_with: xml_process, dependencies: module_dep['cli'], install: true, install_dir: helpers_dir)
   safelight = executable('safelight', 'src/programs/cli/main.c', 'src/programs/cli/serve_exec.c',
     link_with: xml_process, dependencies: module_dep['cli'], link_depends: helpers, install: true)
   subdir('docs/man')

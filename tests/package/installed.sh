@@ -20,6 +20,11 @@ older=$(mktemp -d) || exit 1
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 
+has_helpers() {
+    is "$(dpkg-deb -c "$package" | sed -n 's|^-rwxr-xr-x .* ./usr/libexec/safelight/safelight-||p' |
+        sort | xargs)" "dial net serve xml"
+}
+that "package__has_the_helper_programs" has_helpers
 wants_none() { ! dpkg-deb -f "$package" Depends | grep -e utf8proc -e fuse; }
 that "package__wants_no_library_that_another_release_lacks" wants_none
 # It is only suggested: 300 packages would come with it.

@@ -192,9 +192,12 @@ def test_frozen_program__ends_with_the_main_process() -> None:
             main.kill()
 
 
-def test_servers__are_not_in_the_main_program() -> None:
-    for program, serves in (BUILT, False), (REAL.with_name("safelight-serve"), True):
-        assert (b"libmicrohttpd" in subprocess.check_output(["ldd", program])) == serves
+def test_servers_and_libxml2__are_not_in_the_main_program() -> None:
+    server = REAL.with_name("safelight-serve")
+    for library, program in (b"libmicrohttpd", server), (b"libgnutls", server), (b"libxml2", REAL):
+        assert library in subprocess.check_output(["ldd", program])
+        assert library not in subprocess.check_output(["ldd", BUILT])
+    assert subprocess.run([server, "--home", "home", "ls"], capture_output=True).returncode == 2
     for command in ["keep", "--root", "keeper", "--listen", "127.0.0.1:0"], ["web"]:
         assert run(*command)["error_kind"] == "no-helper"
 

@@ -9,6 +9,12 @@
 
 #define OF(name) sl_cli_##name##_page, sl_cli_##name
 
+#ifdef SL_SERVERS_ONLY /* safelight-serve has no command that opens a key */
+static const struct sl_cli_verb VERBS[] = {
+    { "web", SL_CLI_ON_SET, OF(web) },
+    { "keep", SL_CLI_KEEPERS, OF(keep) },
+};
+#else
 /* In the order of `safelight help --json`. */
 static const struct sl_cli_verb VERBS[] = {
     { "rehearse", SL_CLI_TOOLS, OF(rehearse) },  { "trustee", SL_CLI_PEOPLE, OF(trustee) },
@@ -37,6 +43,7 @@ static const struct sl_cli_verb VERBS[] = {
     { "seal", SL_CLI_UNLISTED, OF(seal) },       { "unseal", SL_CLI_UNLISTED, OF(unseal) },
     { "help", SL_CLI_TOOLS, OF(help) },          { "version", SL_CLI_TOOLS, OF(version) },
 };
+#endif
 
 const char *sl_cli_group_title(enum sl_cli_group group)
 {
