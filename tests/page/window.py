@@ -92,6 +92,8 @@ class Screens(Browser):
     def answer(self, screen: str, **fields: str) -> None:
         """Fill in the fields of a screen, and go on."""
         self.has(f"#at-{screen}")
+        if "twice" in fields:  # a new passphrase
+            assert len(self.text("form p.paper").split()) == 6, "no six words are offered"
         for name, text in fields.items():
             field = "#" + name.replace("_", "-")
             self.run(f"document.querySelector('{field}').select()")

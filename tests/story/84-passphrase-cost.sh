@@ -66,9 +66,9 @@ keeps() { # FACTOR OPTION: through every kind of rewrite
     rm -rf copy && cp solo/productions/film/vault.age before && mkdir "k$1$2" &&
         writes "$1" solo at solo keeper add "k$1$2=$work/k$1$2,device=$1$2" "$2" &&
         ! cmp before solo/productions/film/vault.age &&
-        writes "$1" solo at solo passphrase change $new "$2" &&
-        writes "$1" a.kit at set passphrase change --kit=a.kit $new "$2" &&
-        writes "$1" copy at solo home abroad --out=copy $new "$2" &&
+        writes "$1" solo at solo passphrase change "$new" "$2" &&
+        writes "$1" a.kit at set passphrase change --kit=a.kit "$new" "$2" &&
+        writes "$1" copy at solo home abroad --out=copy "$new" "$2" &&
         writes "$1" copy init copy second "$2"
 }
 that "low_memory__lowers_nothing" keeps 18 --low-memory

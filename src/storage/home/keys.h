@@ -56,7 +56,8 @@ sl_rc sl_home_share_wipe(struct sl_home *h, const struct sl_vault *v, struct sl_
 #define SL_KIT_FILE_MAX (SL_VAULT_TEXT_MAX + (64u << 10)) /* bytes of a kit's file */
 
 /* Returns the bytes of a vault file, encrypted with the passphrase `words`, or in plaintext if that
- * is NULL. The vault file of a write-only machine is a kit. `work` is from work_factor.h. The caller owns *ret. */
+ * is NULL. The vault file of a write-only machine is a kit. `work` is from work_factor.h. The
+ * caller owns *ret. */
 sl_rc sl_kit_write(const struct sl_vault *v, const struct sl_secret *words, unsigned work,
                    struct sl_secret **ret, struct sl_err *err);
 /* Parses a kit file, and sets the name of its folder in a home. *words is as for sl_home_load().
