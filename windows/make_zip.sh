@@ -8,7 +8,7 @@ cd "$(dirname "$0")/.."
 name=safelight_$(awk '/^## / { print $2; exit }' CHANGELOG.md)_windows.zip
 folder=build-windows/safelight
 
-# A release gets the newest sources, with Debian's security updates.
+# The licences below come from this folder, so it must hold this commit's libraries only.
 export SL_WINDOWS_SOURCES="${SL_WINDOWS_SOURCES:-$PWD/build-windows/sources}"
 windows/build
 rm -rf "$folder" "$out"/safelight_*_windows.zip

@@ -9,6 +9,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 umask 022
 export LC_ALL=C
+unset LD_PRELOAD LD_LIBRARY_PATH # ldd would list those libraries too
 name=$(basename "$2")
 out=$work/$name usr=$work/package/usr
 

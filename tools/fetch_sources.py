@@ -1,0 +1,226 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Fetches the Debian source packages that tools/sources.json pins by SHA-256.
+
+usage: fetch_sources.py FOLDER PACKAGE...               unpack them, or verify what FOLDER has
+       fetch_sources.py --download FOLDER               get the files of all pinned packages
+       fetch_sources.py --update [PACKAGE[=VERSION]]... pin the newest versions, or those given
+
+The files come from this machine's Debian mirror, or from the folder that SL_SOURCE_FILES names.
+"""
+import functools
+import getpass
+import hashlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from typing import TypedDict
+
+PINS = pathlib.Path(__file__).resolve().with_name("sources.json")
+
+
+class Pin(TypedDict):
+    """`unpacked` is the hash of `folder`, which is what the compiler reads from a cache."""
+    version: str
+    files: dict[str, str]
+    folder: str
+    unpacked: str
+
+
+class Failure(Exception):
+    """Stops the build with a message."""
+
+
+def run(*command: str, cwd: pathlib.Path) -> str:
+    done = subprocess.run(command, cwd=cwd, stdin=subprocess.DEVNULL, capture_output=True,
+                          text=True, check=False)
+    if done.returncode != 0:
+        raise Failure(f"{command[0]} failed:\n{done.stderr.rstrip()}")
+    return done.stdout
+
+
+def file_hash(file: pathlib.Path) -> str:
+    return hashlib.sha256(file.read_bytes()).hexdigest()
+
+
+def folder_hash(folder: pathlib.Path) -> str:
+    """Covers names, contents and links, except dpkg-source's own notes in .pc."""
+    listing = []
+    for path in folder.rglob("*"):
+        name = path.relative_to(folder).as_posix()
+        if name.startswith(".pc/"):
+            continue
+        if path.is_symlink():
+            listing.append((name, "link", os.readlink(path)))
+        elif path.is_file():
+            listing.append((name, "file", file_hash(path)))
+    return hashlib.sha256(json.dumps(sorted(listing)).encode()).hexdigest()
+
+
+def verify(path: pathlib.Path, pinned: str) -> None:
+    found = folder_hash(path) if path.is_dir() else file_hash(path)
+    if found != pinned:
+        raise Failure(f"'{path}' does not match its pin in tools/sources.json\n"
+                      f"  pinned: {pinned}\n  found:  {found}\n"
+                      "  if this is a stored copy, delete it and try again; otherwise report it")
+
+
+class Mirror:
+    """This machine's Debian mirrors, asked for sources. apt's own settings and lists stay."""
+
+    def __init__(self, work: pathlib.Path) -> None:
+        self.work = work
+        self.options = [f"-oDir::Etc::SourceList={work}/sources.list", "-oDir::Etc::SourceParts=-",
+                        f"-oDir::State::Lists={work}/lists", f"-oDir::Cache={work}/cache",
+                        "-oAcquire::Retries=3", "-oAPT::Get::Only-Source=1",
+                        "-oAPT::Cache::Only-Source=1", "-oDir::State::status=/dev/null"]
+
+    @functools.cached_property
+    def suites(self) -> list[str]:
+        """The lines of a sources.list. The first use downloads their indexes."""
+        lines = sorted(set(run(
+            "apt-get", "indextargets", "--format", "deb-src $(REPO_URI) $(RELEASE) $(COMPONENT)",
+            "Created-By: Packages", "Origin: Debian", cwd=self.work).splitlines()))
+        if not lines:
+            raise Failure("apt knows no Debian mirror: run 'apt update' as root")
+        for folder in ("lists/partial", "cache/archives/partial"):
+            (self.work / folder).mkdir(parents=True, exist_ok=True)
+        self.apt(lines, "apt-get", "update", cwd=self.work)
+        return lines
+
+    def apt(self, suites: list[str], *command: str, cwd: pathlib.Path) -> str:
+        (self.work / "sources.list").write_text("\n".join(suites) + "\n", "utf-8")
+        return run(*command, *self.options, f"-oAPT::Sandbox::User={getpass.getuser()}", cwd=cwd)
+
+    def newest_version(self, package: str) -> str:
+        # An unreachable suite may be the one with the security updates.
+        self.apt(self.suites, "apt-get", "update", "--error-on=any", cwd=self.work)
+        text = self.apt(self.suites, "apt-cache", "showsrc", package, cwd=self.work)
+        newest = ""
+        for version in re.findall(r"^Version: (\S+)", text, re.M):
+            if subprocess.call(["dpkg", "--compare-versions", version, "gt", newest]) == 0:
+                newest = version
+        if not newest:
+            raise Failure(f"the mirror lists no source package '{package}'")
+        return newest
+
+    def download(self, package: str, version: str) -> pathlib.Path:
+        """A new folder with the package's files. apt checks them against Debian's signed index."""
+        print(f"fetching the source of {package} {version} ...", file=sys.stderr)
+        errors = set()
+        # Several suites may list one version, and apt asks only the first for the files.
+        for suite in self.suites:
+            folder = pathlib.Path(tempfile.mkdtemp(dir=self.work))
+            try:
+                self.apt([suite], "apt-get", "source", "--download-only", f"{package}={version}",
+                         cwd=folder)
+                return folder
+            except Failure as error:
+                errors.add(str(error))
+        raise Failure("\n".join(sorted(errors)))
+
+
+def get_files(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
+    """Copies the pinned files into `out`. No other version is ever used in their place."""
+    given = os.environ.get("SL_SOURCE_FILES")
+    try:
+        origin = pathlib.Path(given) if given else mirror.download(package, pin["version"])
+    except Failure as error:
+        raise Failure(
+            f"cannot fetch {package} {pin['version']}: {error}\n"
+            "  if the network works, Debian no longer serves this version\n"
+            f"  to use a newer one: run 'tools/fetch_sources.py --update {package}', and commit\n"
+            "  to build this commit as it is: set SL_SOURCE_FILES to a folder with the files that\n"
+            "  tools/sources.json names, from a release's library-sources.tar or from Debian's\n"
+            "  snapshot archive") from None
+    for name, pinned in pin["files"].items():
+        verify(origin / name, pinned)
+        shutil.copyfile(origin / name, out / name)
+
+
+def unpack(files: pathlib.Path) -> pathlib.Path:
+    """Unpacks the one package in `files` there, with Debian's patches."""
+    run("dpkg-source", "--extract", next(files.glob("*.dsc")).name, cwd=files)
+    folder = next(path for path in files.iterdir() if path.is_dir())
+    # With the dates from the archive, ninja would keep the objects of the previous version.
+    now = files.stat().st_mtime
+    for path in folder.rglob("*"):
+        os.utime(path, (now, now), follow_symlinks=False)
+    return folder
+
+
+def provide(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
+    """Afterwards `out` has this version of the package, verified, and no other."""
+    hashes = {**pin["files"], pin["folder"]: pin["unpacked"]}
+    folders = list(out.glob(f"{package}-*"))
+    if len(folders) != 1 or not all((out / name).exists() for name in hashes):
+        with tempfile.TemporaryDirectory(dir=out, prefix=".") as temporary:
+            new = pathlib.Path(temporary)
+            get_files(package, pin, mirror, new)
+            unpack(new)
+            for file in out.glob(f"{package}_*"):
+                file.unlink()
+            for folder in folders:
+                shutil.rmtree(folder)
+            for name in hashes:
+                (new / name).rename(out / name)
+    for name, pinned in hashes.items():
+        verify(out / name, pinned)
+
+
+def update(pins: dict[str, Pin], requests: list[str], mirror: Mirror) -> None:
+    """A package that cannot be fetched keeps its pin, and makes the command fail."""
+    failed = []
+    for request in requests:
+        package, _, version = request.partition("=")
+        try:
+            version = version or mirror.newest_version(package)
+            files = mirror.download(package, version)
+        except Failure as error:
+            print(error, file=sys.stderr)
+            failed.append(request)
+            continue
+        hashes = {file.name: file_hash(file) for file in sorted(files.iterdir())}
+        folder = unpack(files)
+        pin = Pin(version=version, files=hashes, folder=folder.name, unpacked=folder_hash(folder))
+        print(f"{package} {version}: {'unchanged' if pins.get(package) == pin else 'new pin'}")
+        pins[package] = pin
+    PINS.write_text(json.dumps(dict(sorted(pins.items())), indent=2) + "\n", "utf-8")
+    if failed:
+        raise Failure(f"not updated, and perhaps without a security fix: {', '.join(failed)}\n"
+                      "  try another mirror, or choose a version with --update PACKAGE=VERSION")
+
+
+def main(mirror: Mirror) -> None:
+    pins: dict[str, Pin] = json.loads(PINS.read_text("utf-8"))
+    match sys.argv[1:]:
+        case ["--help" | "-h"]:
+            print(__doc__, end="")
+        case ["--update", *requests] if not any(one.startswith("-") for one in requests):
+            update(pins, requests or list(pins), mirror)
+        case ["--download", out]:
+            os.makedirs(out, exist_ok=True)
+            for package, pin in pins.items():
+                get_files(package, pin, mirror, pathlib.Path(out))
+        case [out, *packages] if packages and not out.startswith("-"):
+            os.makedirs(out, exist_ok=True)
+            for package in packages:
+                if package not in pins:
+                    raise Failure(f"'{package}' has no pin: add one with --update {package}")
+                provide(package, pins[package], mirror, pathlib.Path(out))
+        case _:
+            print(__doc__, end="", file=sys.stderr)
+            sys.exit(2)
+
+
+if __name__ == "__main__":
+    try:
+        with tempfile.TemporaryDirectory() as apt_folder:
+            main(Mirror(pathlib.Path(apt_folder)))
+    except (Failure, OSError) as failure:
+        sys.exit(f"fetch_sources.py: {failure}")
