@@ -44,7 +44,8 @@ def run_checkers(runner: Runner, names: list[str]) -> None:
 
 def proxies() -> dict[str, str]:
     """For the steps that download packages."""
-    return {name: value for name, value in os.environ.items() if name.endswith("_proxy")}
+    return {name: value for name, value in os.environ.items() if name.endswith("_proxy") or
+            name == "SL_SOURCE_FILES"}
 
 
 def first_tier(runner: Runner, suite: str) -> bool:

@@ -15,6 +15,10 @@ test('processors', find_program('test_processors.sh'), args: [vectors],
   suite: 'long', protocol: 'tap', timeout: 300)
 test('need', find_program('test_need.sh'), args: [meson.project_source_root()],
   suite: 'main', protocol: 'tap')
+test('release', find_program('test_release.sh'), args: [meson.project_source_root()],
+  suite: 'long', protocol: 'tap', timeout: 300)
+test('source pins', find_program('test_source_pins.sh'), args: [meson.project_source_root()],
+  suite: 'long', protocol: 'tap', timeout: 300)
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
   suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false)
 test('fields', find_program('test_fields.py'), args: [meson.project_source_root()],

@@ -15,14 +15,13 @@ class Rejected(Exception):
     """The set is not the release of this commit."""
 
 
-def require_file(path: pathlib.Path) -> None:
-    if path.is_symlink() or not path.is_file():
-        problem = "not a regular file" if path.exists() else "missing"
-        raise Rejected(f"{problem}: {path.name!a}")
+def is_regular(path: pathlib.Path) -> bool:
+    return path.is_file() and not path.is_symlink()
 
 
 def read_text(path: pathlib.Path) -> str:
-    require_file(path)
+    if not is_regular(path):
+        raise Rejected(f"{'not a regular file' if path.exists() else 'missing'}: {path.name!a}")
     if path.stat().st_size > TEXT_BYTES_MAX:
         raise Rejected(f"larger than 1 MiB: {path.name!a}")
     return path.read_bytes().decode("latin-1")
@@ -32,8 +31,9 @@ def hashes(folder: pathlib.Path) -> dict[str, str]:
     """The SHA-256 of each file that SHA256SUMS has to list."""
     found = {}
     for path in sorted(folder.iterdir()):
-        require_file(path)
-        if path.name != SUMS and not SIGNATURE.fullmatch(path.name):
+        if not is_regular(path):
+            found[path.name] = "not a regular file"
+        elif path.name != SUMS and not SIGNATURE.fullmatch(path.name):
             with path.open("rb") as file:
                 found[path.name] = hashlib.file_digest(file, "sha256").hexdigest()
     return found

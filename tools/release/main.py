@@ -158,7 +158,7 @@ def check(folder: pathlib.Path, work: pathlib.Path) -> None:
     for name in buildinfos.keys() & expected.keys():
         recorded, text = buildinfos[name]
         used, rebuilt_text = file_set.read_buildinfo(rebuilt / name)
-        print_package_differences(recorded, used)
+        print_package_differences({}, {new: used[new] for new in used.keys() - recorded.keys()})
         if recorded and recorded != used and text == rebuilt_text:
             print(f"differs only in its list of build packages: {name!a}")
             del found[name], expected[name]

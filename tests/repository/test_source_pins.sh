@@ -1,0 +1,89 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: only pinned bytes are accepted, from a mirror, a folder or the cache.
+# apt reads a mirror in a local folder. usage: test_source_pins.sh SOURCE-FOLDER        Prints TAP.
+export SAFELIGHT=/bin/true SL_SOURCE="$1"
+. "$SL_SOURCE/tests/story/tap.sh"
+unset SL_SOURCE_FILES
+mkdir -p tools lists/partial empty mirror/dists/test/main/source \
+    mirror/dists/test/main/binary-amd64
+cp "$SL_SOURCE/tools/fetch_sources.py" tools/
+echo {} >tools/sources.json
+echo "deb [arch=amd64] copy:$work/mirror test main" >sources.list
+export APT_CONFIG="$work/apt.conf"
+cat >apt.conf <<END
+Dir::Etc "$work"; Dir::Etc::Parts "empty"; Dir::Etc::SourceParts "empty";
+Dir::State::Lists "$work/lists"; Dir::State::status "/dev/null"; Dir::Cache "$work";
+Acquire::AllowInsecureRepositories "1"; APT::Get::AllowUnauthenticated "1";
+APT::Sandbox::User "$(id -un)";
+END
+
+sums() { for f; do echo " $(sha256sum <"$f" | cut -c1-64) $(wc -c <"$f") $f"; done; }
+publish() ( # VERSION TEXT
+    cd mirror && mkdir -p demo && echo "$2" >demo/demo.c && tar -czf "demo_$1.tar.gz" demo || exit
+    printf 'Format: 1.0\nSource: demo\nBinary: demo\nVersion: %s\nChecksums-Sha256:\n%s\n' \
+        "$1" "$(sums "demo_$1.tar.gz")" >"demo_$1.dsc"
+    echo "Files:
+ $(md5sum <"demo_$1.tar.gz" | cut -c1-32) $(wc -c <"demo_$1.tar.gz") demo_$1.tar.gz" >>"demo_$1.dsc"
+    dpkg-scansources . >dists/test/main/source/Sources && cd dists/test || exit
+    printf 'Package: demo\nVersion: 1\nArchitecture: all\n' >main/binary-amd64/Packages
+    printf 'Origin: Debian\nSuite: test\nDate: %s\nSHA256:\n%s\n' "$(date -Rud @0)" \
+        "$(sums main/*/*)" >Release
+)
+fetch() { tools/fetch_sources.py "$@"; }
+stops() { # TEXT COMMAND...
+    text=$1
+    shift
+    "$@" >output 2>&1
+    status=$?
+    cat output
+    [ "$status" != 0 ] && grep -F -- "$text" output
+}
+provides() { fetch "$1" demo && is "$(cat "$1"/demo-*/demo.c)" "$2"; } # FOLDER TEXT
+with_saved_files() (export SL_SOURCE_FILES=saved && "$@")
+
+publish 1 first
+that "mirror__is_readable" apt-get update
+that "package_without_a_pin__is_refused" stops "has no pin" fetch cache demo
+that "update__pins_it" fetch --update demo
+publish 2 second
+that "pinned_version__is_preferred_to_a_newer_one" provides cache first
+that "download__saves_the_files" fetch --download saved
+
+cp -r cache a && flip a/demo_1.tar.gz 20
+that "changed_archive_in_the_cache__stops" stops "demo_1.tar.gz' does not match" fetch a demo
+cp -r cache b && flip b/demo-1/demo.c 0
+that "changed_source_in_the_cache__stops" stops "demo-1' does not match" fetch b demo
+cp -r cache c && touch c/demo-1/stdio.h
+that "added_source_in_the_cache__stops" stops "demo-1' does not match" fetch c demo
+publish 1 changed
+that "other_bytes_on_the_mirror__stop" stops "does not match its pin" fetch new demo
+rm mirror/demo_1.*
+that "withdrawn_version__stops_with_advice" stops "--update demo" fetch new demo
+that "failures__leave_no_source" is "$(ls -A new)" ""
+that "cache__needs_no_mirror" provides cache first
+that "saved_files__replace_the_mirror" with_saved_files provides new first
+flip saved/demo_1.tar.gz 20
+that "changed_saved_files__stop" with_saved_files stops "does not match its pin" fetch d demo
+
+publish 10 third
+that "update__works_for_all_packages" fetch --update
+that "cache__then_has_only_the_newest_version" provides cache third
+cp tools/sources.json before && rm mirror/demo_10.*
+that "update__never_falls_back" stops "not updated" fetch --update
+that "failed_update__keeps_the_pin" cmp before tools/sources.json
+
+# An npm that delivers other bytes.
+mkdir bin package axe && echo other >package/axe.min.js
+cat >bin/npm <<END
+#!/bin/sh
+for last; do :; done
+tar -C "$work" -czf "axe-core-\${last#*@}.tgz" package
+END
+chmod +x bin/npm
+PATH=$work/bin:$PATH
+exits 3 "other_bytes_from_npm__stop" "$SL_SOURCE/tools/axe.sh" axe
+that "other_bytes_from_npm__are_not_kept" is "$(ls -A axe)" ""
+that "changed_axe_in_the_cache__stops" stops "'package/axe.min.js' does not match" \
+    "$SL_SOURCE/tools/axe.sh" package
+the_end
