@@ -10,13 +10,12 @@ first=$(mktemp -d /var/tmp/first.XXX)
 second=$(mktemp -d /var/tmp/second-with-a-longer-name.XXX)
 chmod 755 "$first"
 
-# Only the clock is moved: the dates of the files differ between the builds anyway.
+# The clock is 400 days ahead. The datefudge command needs LD_LIBRARY_PATH, which ./release drops.
 as_stranger() (
     cd "$second" && umask 077 && exec setpriv --reuid=nobody --regid=nogroup --clear-groups \
         env HOME="$second" USER=nobody TZ=Asia/Tehran LOCPATH="$second" LC_ALL=fr_FR.UTF-8 \
         CFLAGS=-O0 DEB_BUILD_OPTIONS=nostrip SL_SOURCE_FILES=library-sources \
-        LD_PRELOAD=/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1 FAKETIME=+400d \
-        FAKETIME_DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 FAKE_UTIME=0 "$@"
+        LD_PRELOAD=/usr/lib/x86_64-linux-gnu/datefudge/datefudge.so DATEFUDGE=$((-400 * 86400)) "$@"
 )
 prepare_stranger() {
     localedef -i fr_FR -f UTF-8 "$second/fr_FR.UTF-8" &&
