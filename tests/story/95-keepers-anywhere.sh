@@ -149,6 +149,13 @@ that repair__then_writes_nothing \
 that check__then_finds_every_keeper_whole all_hold
 
 # Each kind has buffers and libraries of its own, beside more footage than all rooms hold.
+stays_below() { # ARGUMENT...: below $most MiB, plus 6 MiB for each network process
+    "$SL_SOURCE/bench/process_memory.py" "$SAFELIGHT" --home "$work/abroad" "$@" >peak || return 1
+    read -r largest total processes <peak
+    echo "$*: $((largest / 1024)) MiB; $((total / 1024)) MiB with $processes network processes"
+    [ "$largest" -lt $((most * 1024)) ] && [ "$processes" -gt 0 ] &&
+        [ "$total" -lt $(((most + 6 * processes) * 1024)) ]
+}
 journeys_below() { # MIB [OPTION]
     most=$1
     shift
@@ -156,15 +163,11 @@ journeys_below() { # MIB [OPTION]
     for words in "offload large --to camera --roll L$most --send-all" "check camera/L$most" \
         "restore camera/L$most large.back"; do
         # shellcheck disable=SC2086 # a list of words
-        kib=$(most_memory "$SAFELIGHT" --home "$work/abroad" "$@" $words) || return 1
-        echo "$words: $((kib / 1024)) MiB"
-        [ "$kib" -lt $((most * 1024)) ] || return 1
+        stays_below "$@" $words || return 1
     done
     cmp large/footage.bin large.back/footage.bin || return 1
     find srv/dav -type f -newer large/footage.bin -path '*/f/??/*' | head -n 12 | xargs rm -f
-    kib=$(most_memory "$SAFELIGHT" --home "$work/abroad" "$@" repair --budget 100M) || return 1
-    echo "repair: $((kib / 1024)) MiB"
-    [ "$kib" -lt $((most * 1024)) ]
+    stays_below "$@" repair --budget 100M
 }
 if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
     skip memory__stays_below_its_bounds "a sanitizer needs the room"

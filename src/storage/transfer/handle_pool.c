@@ -73,6 +73,8 @@ bool sl_hands_are_ready(const struct sl_hands *h, size_t place)
 #define ANSWERS_BYTES    (512u << 10) /* of a keeper, with its lists */
 #define CONNECTION_BYTES (512u << 10) /* buffers and TLS */
 #define AUTHORITY_BYTES  (832u << 10) /* the certificates of Debian, once they are read */
+#define PROCESS_BYTES    ((2u << 20) + SL_FULL_BYTES) /* a network process, with one object */
+#define ALLOWANCE_BYTES  (6u << 20) /* by which the memory bounds rise for each handle */
 
 size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
 {
@@ -83,8 +85,9 @@ size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
         if (!sl_keeper_is_dialled(v->keepers[i].url) ||
             sl_keeper_kind_of(v->keepers[i].url, &kind, NULL) != SL_OK)
             continue;
-        bytes += ANSWERS_BYTES +
-                 (size_t)each * (CONNECTION_BYTES + (kind->has_authorities ? AUTHORITY_BYTES : 0));
+        const size_t handle =
+            PROCESS_BYTES + CONNECTION_BYTES + (kind->has_authorities ? AUTHORITY_BYTES : 0);
+        bytes += ANSWERS_BYTES + each * (handle - ALLOWANCE_BYTES);
     }
     return bytes > 0 ? LIBRARY_BYTES + bytes : 0;
 }

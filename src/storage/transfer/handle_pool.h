@@ -30,8 +30,9 @@ void sl_hands_give(struct sl_hands *h, size_t place, struct sl_keeper *k);
 void sl_hands_let_go(struct sl_hands *h);
 bool sl_hands_are_ready(const struct sl_hands *h, size_t place);
 
-/* Estimates the memory used for connections to remote keepers, with `each` handles per keeper. An
- * operation has that much less for packs. Returns 0 if all keepers are folders. */
+/* Estimates the memory that all processes use for remote keepers, with `each` busy handles per
+ * keeper, less the 6 MiB by which each handle raises the bounds. An operation has that much less
+ * for packs. Returns 0 if all keepers are folders. */
 size_t sl_hands_memory(const struct sl_vault *v, unsigned each);
 /* Warns that this production's packs and keepers may exceed the limit of --low-memory. */
 void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_reporter *voice);
