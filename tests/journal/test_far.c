@@ -5,9 +5,6 @@
  */
 #include "journal/pen.h"
 
-#include <netinet/in.h>
-#include <sys/socket.h>
-
 #include "fake/server.h"
 #include "transfer/handle_pool.h"
 
@@ -15,17 +12,37 @@
 #define ENTRIES 12u
 
 static struct server servers[KEEPERS];
+static unsigned ports[KEEPERS];
 
-static unsigned connections(void)
+/* The sockets belong to the network processes, so the kernel's table is read. */
+static unsigned connections_now(void)
 {
+    FILE *table = fopen("/proc/net/tcp", "r");
+    char line[256], established[16];
     unsigned count = 0;
 
-    for (int fd = 3; fd < 256; fd++) {
-        struct sockaddr_in to;
-        socklen_t len = sizeof to;
-        count += getpeername(fd, (struct sockaddr *)&to, &len) == 0 && to.sin_family == AF_INET;
+    if (table == NULL)
+        abort();
+    while (fgets(line, sizeof line, table) != NULL) {
+        for (unsigned i = 0; i < KEEPERS; i++) {
+            (void)snprintf(established, sizeof established, ":%04X 01 ", ports[i]);
+            count += strstr(line, established) != NULL;
+        }
     }
+    (void)fclose(table);
     return count;
+}
+
+/* The processes of closed handles may not have ended yet. */
+static void check_connections(unsigned expected)
+{
+    unsigned count = connections_now();
+
+    for (unsigned i = 0; i < 500 && count != expected; i++) {
+        sl_os_real()->sleep_ms(NULL, 20);
+        count = connections_now();
+    }
+    CHECK_EQ(count, expected);
 }
 
 /* They print every request, and would wait for somebody to read that. */
@@ -42,9 +59,9 @@ static void far_away(struct pen *p, const char *last)
     pen_new(p, KEEPERS);
     for (unsigned i = 0; i < KEEPERS; i++) {
         CHECK(server_start(&servers[i], (const char *const[]){ "tests/keeper/dav_fake.py", NULL }));
+        ports[i] = server_port(&servers[i]);
         (void)snprintf(p->vault->keepers[i].url, sizeof p->vault->keepers[i].url,
-                       "dav://127.0.0.1:%u/%s", server_port(&servers[i]),
-                       i + 1 == KEEPERS ? last : "good");
+                       "dav://127.0.0.1:%u/%s", ports[i], i + 1 == KEEPERS ? last : "good");
     }
     pen_opened(p, p->maker, PEN_ALL);
     for (unsigned i = 1; i < ENTRIES; i++) {
@@ -83,7 +100,7 @@ static void journal__is_the_same_over_many_connections_and_over_one(void)
             all_is_there(j, 7);
             /* all keepers have hands ready, or the one that had much to say */
             unsigned ready = (thorough ? KEEPERS : 1) * SL_HANDS_READY;
-            CHECK_EQ(connections(), most == 0 ? KEEPERS + ready : 0);
+            check_connections(most == 0 ? KEEPERS + ready : 0);
             hear_out();
         }
     }
