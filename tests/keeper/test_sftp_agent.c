@@ -77,6 +77,11 @@ static void open__logs_in_with_a_security_key(void)
     CHECK_EQ(reach(&err), SL_OK);
     if (err.text[0] != '\0')
         printf("# %s\n", err.text);
+    char before[SL_PATH_MAX] = "";
+    CHECK(getcwd(before, sizeof before) != NULL && chdir(folder_path(dir, ".")) == 0);
+    (void)setenv("SSH_AUTH_SOCK", "agent", 1); /* as `ssh-agent -a agent` sets it */
+    CHECK_EQ(reach(&err), SL_OK);
+    CHECK_EQ(chdir(before), 0);
     server_stop(&agent);
 }
 

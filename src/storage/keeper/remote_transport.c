@@ -5,6 +5,7 @@
 #include "keeper/remote_transport.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -97,13 +98,17 @@ static sl_rc choose_target(const struct sl_net_rules *rules, const struct sl_end
     const char *agent = to->uses_agent ? getenv("SSH_AUTH_SOCK") : NULL;
     const bool proxied = rules->proxy[0] != '\0' && to->host[0] != '\0';
     struct sl_url proxy = { 0 };
+    char absolute[PATH_MAX];
 
     if (proxied)
         SL_TRY(sl_net_proxy_address(rules->proxy, &proxy, err));
     (void)snprintf(ret->host, sizeof ret->host, "%s", proxied ? proxy.host : to->host);
     ret->port = proxied ? proxy.port : to->url.port;
+    /* The dialler has another working folder. */
+    if (agent != NULL && agent[0] != '/')
+        agent = realpath(agent, absolute);
     if (agent != NULL && strlen(agent) < sizeof ret->agent) {
-        (void)snprintf(ret->agent, sizeof ret->agent, "%s", agent);
+        memcpy(ret->agent, agent, strlen(agent) + 1);
         (void)snprintf(ret->user, sizeof ret->user, "%s", to->url.user);
     }
     return SL_OK;
