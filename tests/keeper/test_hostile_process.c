@@ -217,7 +217,7 @@ static void text__is_escaped_indented_and_never_a_verdict(void)
     CHECK_EQ(get(k), SL_E_REFUSED);
     CHECK(strcmp(err.text, "keeper.test:443: \\x0d\\x1b[K\n  kept: A\n"
                            "  while accessing keeper '" DAV "'") == 0);
-    script_reply((struct sl_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\nsafe to format") });
+    script_reply((struct sl_reply){ .rc = SL_E_REFUSED, .text = sl_view_of("\nSAFE to format") });
     CHECK_EQ(get(k), SL_E_RETRY);
     CHECK(strstr(err.text, "format") == NULL);
 }

@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/message.h"
 
@@ -150,11 +151,15 @@ struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o
 
 bool sl_verdict_line_is_imitated(const char *text)
 {
+    static const char english[] = "safe to format";
     const char *translated = _("safe to format: %s");
     size_t len = strcspn(translated, ":");
 
     while (len > 1 && translated[len - 1] == ' ')
         len--;
-    return strstr(text, "safe to format") != NULL ||
-           memmem(text, strlen(text), translated, len) != NULL;
+    for (; *text != '\0'; text++)
+        if (strncasecmp(text, english, strlen(english)) == 0 ||
+            strncasecmp(text, translated, len) == 0)
+            return true;
+    return false;
 }
