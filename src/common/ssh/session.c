@@ -262,15 +262,13 @@ sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err
     return SL_OK;
 }
 
-/* Without a goodbye, which could have to wait. */
+/* Sends no goodbye, which could have to wait. ssh_free() closes the socket, but in libssh 0.11 only
+ * if no ssh_disconnect() or ssh_silent_disconnect() came before. */
 void sl_ssh_free(struct sl_ssh *s)
 {
     if (s == NULL)
         return;
-    if (s->session != NULL) {
-        ssh_silent_disconnect(s->session);
-        ssh_free(s->session);
-    }
+    ssh_free(s->session);
     if (s->fd >= 0)
         (void)s->os->close(s->os->self, s->fd);
     sl_net_free(s->dial);
