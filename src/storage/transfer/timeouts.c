@@ -262,6 +262,8 @@ void sl_way_each(struct sl_way *w, const struct sl_asking_all *a, struct sl_answ
     r.open = r.count;
     r.began_ns = w->os->monotonic_ns(w->os->self);
     size_t turns = r.count * a->hands, hands = a->at_once < turns ? a->at_once : turns;
+    if (w->net.connections > 0 && hands > w->net.connections)
+        hands = w->net.connections;
     if (hands > 1 && sl_gate_new(&r.gate, NULL) == SL_OK)
         (void)sl_crew_start(hands < SL_CREW_MAX ? hands : SL_CREW_MAX, take_turns, NULL, &r, &crew,
                             NULL);
