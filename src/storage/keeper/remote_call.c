@@ -70,8 +70,9 @@ sl_rc sl_remote_bad_reply(struct sl_err *err)
                    _("Safelight's network process sent an invalid reply, and was stopped"));
 }
 
-static sl_rc died(struct sl_err *err)
+static sl_rc died(struct exchange *x, struct sl_err *err)
 {
+    x->result->died = true;
     return sl_fail(err, SL_E_RETRY, _("Safelight's network process ended unexpectedly"));
 }
 
@@ -83,7 +84,7 @@ static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct
         SL_TRY(sl_deadline_check(&x->deadline, err));
         ssize_t sent = sl_transport_send(x->remote->transport, left, SL_REMOTE_TICK_MS);
         if (sent < 0)
-            return died(err);
+            return died(x, err);
         left = (struct sl_view){ left.at + sent, left.len - (size_t)sent };
     }
     return SL_OK;
@@ -96,7 +97,7 @@ static sl_rc receive_all(struct exchange *x, void *to, size_t count, struct sl_e
         ssize_t got = sl_transport_receive(x->remote->transport, (uint8_t *)to + done, count - done,
                                            SL_REMOTE_TICK_MS);
         if (got < 0)
-            return died(err);
+            return died(x, err);
         done += (size_t)got;
     }
     return SL_OK;
@@ -116,7 +117,7 @@ static sl_rc start_process(struct exchange *x, struct sl_err *err)
     while ((got = sl_transport_report(r->transport, &started, SL_REMOTE_TICK_MS)) == 0)
         SL_TRY(sl_deadline_check(&x->deadline, err));
     if (got < 0)
-        return died(err);
+        return died(x, err);
     if (started.error != 0)
         return sl_helper_not_started(SL_NETWORK_PROGRAM, started.error, err);
     SL_TRY(send_all(x, &hello, sizeof hello, err));

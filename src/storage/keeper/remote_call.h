@@ -42,6 +42,7 @@ struct sl_result {
     char text[SL_REPLY_TEXT_MAX + 1]; /* the reply's text, safe to show */
     uint64_t listed;                  /* names passed to `each` */
     bool as_expected;                 /* bytes followed, and all equal `expected` */
+    bool died;                        /* the process ended during the call */
 };
 
 /* Starts no process yet. With `at->url` NULL, the process will be unable to connect. */

@@ -76,6 +76,8 @@ sl_rc sl_remote_forward(struct sl_keeper *keeper, struct sl_remote_request q, st
 {
     struct remote_keeper *k = remote_keeper_of(keeper);
     const struct sl_remote *r = &k->remote;
+    /* Callers take SL_E_RETRY to mean that all attempts failed, but a killed process made none. */
+    bool may_restart = r->rules->tries != 1;
 
     for (;;) {
         const uint64_t woke = sl_net_woke_ns(r->os, r->rules);
@@ -84,7 +86,11 @@ sl_rc sl_remote_forward(struct sl_keeper *keeper, struct sl_remote_request q, st
             rc = call(k, q, ret, err);
         const bool slept =
             sl_net_woke_ns(r->os, r->rules) != woke && sl_net_just_woke(r->os, r->rules);
-        if (rc != SL_E_RETRY || !slept || r->rules->optional || ret->listed > 0)
+        if (rc != SL_E_RETRY || r->rules->optional || ret->listed > 0)
+            return rc;
+        if (ret->died && may_restart)
+            may_restart = false;
+        else if (!slept)
             return rc;
     }
 }
