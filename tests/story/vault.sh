@@ -41,12 +41,9 @@ says() {
     }
 }
 
-# most_memory PROGRAM...: it leaves with 0; prints the KiB that it took at most
+# most_memory PROGRAM...: it exits with 0; prints its peak in KiB, with its helper programs
 most_memory() {
-    python3 -c '
-import resource, subprocess, sys
-subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
-print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)' "$@"
+    peaks=$("$SL_SOURCE/bench/process_memory.py" "$@") && echo "$peaks" | cut -d' ' -f2
 }
 
 # tree DIR: all that has to come back: type, mode, time to the nanosecond, path, content
