@@ -348,6 +348,19 @@ static void place__comes_from_the_address_the_dialler_and_the_pin(void)
     }
 }
 
+static void place__keeps_the_first_address(void)
+{
+    SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
+    struct sl_keeper_place place;
+
+    script.peer = (struct sl_dial_report){ .address = "192.0.2.2" };
+    script.reports = 1;
+    script_content(8);
+    CHECK_EQ(get(k), SL_OK);
+    sl_keeper_place_of(k, &place);
+    CHECK(script.reports == 2 && sl_disk_shared(place.disk, "net:192.0.2.1"));
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -366,6 +379,7 @@ int main(void)
         CASE(rate_limit__is_spent_one_gulp_at_a_time),
         CASE(listing__has_an_end),
         CASE(place__comes_from_the_address_the_dialler_and_the_pin),
+        CASE(place__keeps_the_first_address),
     };
 
     if (sl_crypto_start(sl_os_real(), NULL) != SL_OK ||

@@ -230,19 +230,21 @@ static sl_rc receive_and_compare(struct exchange *x, size_t bytes, struct sl_err
     return SL_OK;
 }
 
-/* The dialler reports a connection before the network process gets it. */
+/* The dialler reports a connection before the network process gets it. The first address
+ * counts, because a process could reconnect until the name gives an address that it prefers. */
 static sl_rc read_reports(struct exchange *x, struct sl_err *err)
 {
     struct sl_remote *r = x->remote;
     struct sl_dial_report report;
 
     while (sl_transport_report(r->transport, &report, 0) > 0) {
-        r->connected = true;
-        if (r->rules->proxy[0] == '\0') {
-            r->self |= report.self != 0;
+        const bool direct = r->rules->proxy[0] == '\0';
+        r->self |= direct && report.self != 0;
+        if (direct && !r->connected) {
             (void)snprintf(r->address, sizeof r->address, "%.45s", report.address);
             r->address[strspn(r->address, "0123456789abcdef.:")] = '\0';
         }
+        r->connected = true;
         SL_TRY(sl_deadline_check(&x->deadline, err));
     }
     return SL_OK;
