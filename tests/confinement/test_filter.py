@@ -1,14 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Everything that uses the network works through the real filter, with no unknown refused call."""
+import gettext
 import shutil
-import struct
 from pathlib import Path
 
 from harness import (BUILD, HELPERS, OFFLOAD, RESTORE, SAFELIGHT, Laptop, assert_restored,
                      assert_safe, case, case_for, make_card, output)
 from keepers import (Keeper, dav, davs, davs_with_system_roots, folder, keep, read, s3, server,
                      sftp, sftp_with_agent, timestamp_authorities)
-from network import replace_file_for_case
 from tracing import Trace
 
 REFUSED = 5  # exit code
@@ -100,23 +99,12 @@ def record_date__gets_its_timestamps():
     trace.assert_confined()
 
 
-def persian_catalogue(english, persian):
-    """A .mo file with one message."""
-    header = "MIME-Version: 1.0\nLanguage: fa\nContent-Type: text/plain; charset=UTF-8\n"
-    index, strings = struct.pack("7I", 0x950412DE, 0, 2, 28, 44, 0, 0), b""
-    for text in ["", english, header, persian]:
-        index += struct.pack("II", len(text.encode()), 60 + len(strings))
-        strings += text.encode() + b"\0"
-    return index + strings
-
-
 @case
 def error_of_a_network_process__arrives_in_persian():
-    """The real catalogue has none of these errors, so a test catalogue takes its place."""
-    english, persian = "the certificate of '%s' is for a different host name", "گواهی‌نامهٔ دیگر %s"
+    english = "the certificate of '%s' is for a different host name"
     catalogues = HELPERS / ("po" if HELPERS == SAFELIGHT.parent else "../../share/locale")
-    replace_file_for_case(catalogues / "fa/LC_MESSAGES/safelight.mo",
-                          persian_catalogue(english, persian))
+    persian = gettext.translation("safelight", catalogues, ["fa"]).gettext(english)
+    assert persian != english
     trace, laptop = traced_laptop()
     keeper = davs().at("other.localhost")
     for language, options, expected in [("fa", [], persian), ("en", [], english),

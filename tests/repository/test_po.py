@@ -16,6 +16,7 @@ POT, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
 DECIDING = (
     "page/", "src/api/clear_confirm.c", "src/api/kit_default.c", "src/api/offload.c",
     "src/api/scrub.c", "src/api/send.c", "src/common/base/amount.c", "src/common/base/fields.c",
+    "src/common/net/errors.c", "src/common/sandbox/",
     "src/common/base/verdict_line.c", "src/footage/card/", "src/footage/media/scrub",
     "src/footage/mhl/check.c", "src/footage/mhl/find_manifests.c", "src/jobs/clear/",
     "src/jobs/context/entry_writer.c", "src/jobs/offload/",

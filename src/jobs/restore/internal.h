@@ -136,7 +136,7 @@ struct cargo {
 struct lacking { /* shards missing from a keeper's list */
     uint64_t shards;
     bool away;
-    char trouble[160];
+    char trouble[256];
 };
 
 /* a file that does not fit in one pack: one stage writes it, the next names it */

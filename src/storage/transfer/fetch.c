@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/utf8.h"
 #include "transfer/fetch_request.h"
 
 #define NEED_LOW_MAX 7u /* a larger pack may not fit 64 MiB */
@@ -34,8 +35,10 @@ bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *
 
 void sl_first_line(char *ret, size_t room, const char *text)
 {
-    if (ret[0] == '\0')
-        (void)snprintf(ret, room, "%.*s", (int)strcspn(text, "\n"), text);
+    if (ret[0] != '\0')
+        return;
+    (void)snprintf(ret, room, "%.*s", (int)strcspn(text, "\n"), text);
+    ret[sl_utf8_sentence(ret).len] = '\0';
 }
 
 enum sl_held sl_held_of(sl_rc rc)

@@ -76,7 +76,7 @@ struct sl_said {      /* one keeper's result for one pack */
     /* Set by a verification: the keeper has a different shard whose tags are valid. Either that
      * shard or the one that it was compared with is forged. */
     bool contradicts;
-    char trouble[160]; /* first line of the first error, or "" */
+    char trouble[256]; /* first line of the first error, or "" */
 };
 
 /* Returns true if the keeper has the shard, whether or not it was verified on disk. */
