@@ -16,7 +16,7 @@ long_tests = ['repair', 'repair_worlds',
   'in_many', 'in_again_many', 'in_hunt_lanes', 'later_lockers']
 fault_tests = ['in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
   'in_again_faults', 'seized_kill', 'in_unplug_hunt', 'windows_cuts']
-unfilled = ['repair', 'repair_worlds',
+unfilled = ['repair', 'repair_worlds', 'out_memory',
   'in_clips', 'in_last', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes',
   'in_kill', 'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill',
   'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
