@@ -8,6 +8,7 @@ import dataclasses
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
@@ -27,6 +28,8 @@ NOBODY = 65534  # the user nobody and the group nogroup, on every Debian
 CORES = os.cpu_count() or 1
 STEP_SECONDS_MAX = 5000
 LINKER = "gold"  # links the hundreds of test programs four times as fast as the default
+# Under ASan it prints thousands of these, which would hide the error of a failed build.
+LINKER_NOISE = re.compile(r"^\S+: warning: Cannot export local symbol '__asan_\w+'\n", re.M)
 SANITIZER_OPTIONS = {
     # Packs are large, so the default quarantine of 256 MiB would cost a third of the run time.
     "ASAN_OPTIONS": "strict_string_checks=1:detect_stack_use_after_return=1:"
@@ -120,7 +123,7 @@ class Runner:
                 if child.poll() is None:
                     stop(child)
                 self.children.discard(child)
-        return child.returncode == 0, log.read_text("utf-8", "replace")
+        return child.returncode == 0, LINKER_NOISE.sub("", log.read_text("utf-8", "replace"))
 
     def show(self, name: str, good: bool, began: float, details: str = "") -> None:
         """Print a step's line and its failures at once, so that a later timeout hides none."""
