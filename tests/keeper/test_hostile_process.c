@@ -86,7 +86,8 @@ static void proof__by_reading_needs_every_byte(void)
         script.replies.at[script.replies.len - from_end] ^= 1;
         CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_BROKEN);
     }
-    script_reply((struct sl_reply){ .yes = true, .evidence = { true, true, true } });
+    script_reply((struct sl_reply){
+        .yes = true, .evidence = { .forbidden = true, .has_digest = true, .independent = true } });
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_OK);
     script_content(sizeof content - 1);
     CHECK_EQ(prove(k, SL_PROOF_NONE), SL_E_RETRY);

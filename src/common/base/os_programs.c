@@ -47,7 +47,8 @@ static int give(posix_spawn_file_actions_t *files, int fd, int to)
 /* What we ignore or hold back it would ignore for ever. */
 static int lead(posix_spawnattr_t *how, bool own_session)
 {
-    const short group = own_session ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
+    const int group = own_session ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
+    const short flags = (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
     sigset_t none, all;
 
     (void)sigemptyset(&none);
@@ -57,9 +58,7 @@ static int lead(posix_spawnattr_t *how, bool own_session)
         rc = posix_spawnattr_setsigdefault(how, &all);
     if (rc == 0)
         rc = posix_spawnattr_setpgroup(how, 0);
-    return rc != 0 ? rc
-                   : posix_spawnattr_setflags(how, group | POSIX_SPAWN_SETSIGMASK |
-                                                       POSIX_SPAWN_SETSIGDEF);
+    return rc != 0 ? rc : posix_spawnattr_setflags(how, flags);
 }
 
 /* `how` NULL: as we are. */
