@@ -95,13 +95,13 @@ class Dialler:
     def wait(self) -> None:
         assert self.main.wait(PATIENCE) == self.expected_exit
 
-    def states(self) -> Iterator[bytes]:
-        """The state of every other process in the dialler's session."""
+    def states(self) -> Iterator[tuple[int, bytes]]:
+        """The PID and state of every other process in the dialler's session."""
         for pid in filter(str.isdigit, os.listdir("/proc")):
             with contextlib.suppress(OSError):
                 fields = Path(f"/proc/{pid}/stat").read_bytes().rpartition(b")")[2].split()
                 if int(fields[3]) == self.pid != int(pid):
-                    yield fields[0]
+                    yield int(pid), fields[0]
 
     def children(self) -> int:
         return len(list(self.states()))

@@ -20,11 +20,11 @@ WITHOUT = Path(__file__).parent / "../sandbox/without.py"
 
 def stuck_client(dialler: Dialler) -> Client:
     """A stopped network process, whose connection attempt hangs."""
-    before = dialler.children()
+    before = dict(dialler.states())  # some of them may be about to end
     client = Client(dialler, "127.0.0.1", unanswered_port())
     client.send()
     os.kill(client.pid, signal.SIGSTOP)
-    wait_until(lambda: dialler.children() == before + 2)
+    wait_until(lambda: sum(pid not in before for pid, _ in dialler.states()) == 2)
     return client
 
 
@@ -123,7 +123,7 @@ def killed_dialler__leaves_no_process() -> None:
     stuck_client(dialler)
     dialler.expected_exit = 1
     os.kill(dialler.pid, signal.SIGKILL)
-    wait_until(lambda: set(dialler.states()) <= {b"Z"})
+    wait_until(lambda: all(state == b"Z" for _, state in dialler.states()))
 
 
 def bad_request__ends_only_its_sender() -> None:

@@ -492,7 +492,6 @@ static bool sleep_once(void *who)
 
 static void s3__signs_again_after_a_sleep(void)
 {
-    SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_os os = *sl_os_real();
     struct sl_net_sleep record = { 0 };
     struct sl_net_rules rules = { .tries = 1, .sleep = &record };
@@ -504,6 +503,7 @@ static void s3__signs_again_after_a_sleep(void)
                                      .labels = "",
                                      .access = access_words,
                                      .folder = &OBJECTS_FOLDER };
+    SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/in-2020", s3_line(dir, "port"));
     wall_s = 1577840000 - 7200;

@@ -584,7 +584,6 @@ static void still_sleep(void *self, unsigned ms)
  * line may make up for, and a tenth more is the protocol's own. */
 static void limit__holds_what_is_put_and_got(void)
 {
-    SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_os os = *sl_os_real();
     struct sl_net_pace pace = { 0 };
     struct sl_net_rules rules = {
@@ -599,6 +598,7 @@ static void limit__holds_what_is_put_and_got(void)
                                .create = true };
     struct sl_object o = object_named(SL_OBJECT_FULL, 8);
     uint64_t up_ms = SL_FULL_BYTES / 500, down_ms = SL_FULL_BYTES / 200;
+    SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     clock_ns = 1000000000ull;
     os.monotonic_ns = still_clock;

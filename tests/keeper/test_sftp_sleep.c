@@ -29,7 +29,6 @@ static void start_server_late(void *self, unsigned ms)
 
 static void put__goes_on_when_the_network_is_back_after_a_sleep(void)
 {
-    SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_os os = still_world();
     struct sl_net_sleep record = { 0 };
     struct sl_net_rules rules = { .tries = 1, .sleep = &record };
@@ -41,6 +40,7 @@ static void put__goes_on_when_the_network_is_back_after_a_sleep(void)
                                .folder = &OBJECTS_FOLDER,
                                .create = true };
     struct sl_object o = object_named(SL_OBJECT_SLIP, 9);
+    SL_AUTO_FREE(keeper) *k = NULL; /* freed before `os` and `rules` end */
 
     os.suspended_ns = read_suspended;
     os.sleep_ms = start_server_late;
