@@ -49,8 +49,10 @@ static bool in_trouble(struct world *w, const struct trouble *t, uint64_t at, st
     CHECK(rc != SL_E_UNSAFE || v.reason_count > 0);
     bool came = os_fault_hit(&os.fault);
     if (rc != SL_OK && check_failures == 0) {
+        /* A roll that ended without a file cannot be resumed: the next run begins another. */
+        const bool lacks_a_file = rc == SL_E_UNSAFE && strcmp(v.reason_kinds[0], "left-out") == 0;
         again_offload(w, "A001", &v);
-        again_comes_back(w, "camera/A001~2", "card");
+        again_comes_back(w, lacks_a_file ? "camera/A001~3" : "camera/A001~2", "card");
     }
     return came;
 }
