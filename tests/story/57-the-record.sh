@@ -159,8 +159,11 @@ that "  but_not_where_nobody_knows_them" fails 1 "nobody whom this machine knows
 altered() { # one bit of each file that is checked
     find court -type f ! -name '*.html' ! -name '*.csv' ! -name check.sh ! -name '*.pem' >.files
     while read -r file; do
-        rm -rf other && cp -r court other &&
-            flip "other/${file#court/}" $(($(stat -c %s "$file") / 2))
+        case $file in
+        *.tsr) at=116 ;; # in the signed hash; the middle is an unsigned, unused copy of the root
+        *) at=$(($(stat -c %s "$file") / 2)) ;;
+        esac
+        rm -rf other && cp -r court other && flip "other/${file#court/}" "$at"
         checks other >.checked && is "$(grep -c says .checked)" 6 && {
             echo "$file: nobody notices"
             return 1
