@@ -8,6 +8,7 @@ import re
 
 LINES_SHOWN = 60
 SLOWEST_SHOWN = 10
+MESON_REMARKS = ("(test program exited", "TAP parsing error")
 _CASE = re.compile(r"^(not )?ok\b\s*\d*\s*(?:- )?(.*)$")
 _PLAN = re.compile(r"^1\.\.(\d+)\s*(?:#\s*skip\S*\s*(.*))?$", re.I)
 _FOUND = re.compile(r"^#> (.*)$", re.M)  # numbers worth a reader's time, of a test that passed
@@ -36,6 +37,13 @@ def cases_of(stdout):
         else:
             said.append(line)
     return planned, cases
+
+
+def last_line(text: str) -> str:
+    """The last line that a test printed itself: meson adds remarks of its own."""
+    lines = [line.strip() for line in text.splitlines()]
+    own = [line for line in lines if line and not line.startswith(MESON_REMARKS)]
+    return own[-1] if own else "no output"
 
 
 class Tally:
@@ -106,8 +114,8 @@ class Tally:
         return ends.count("pass"), ends.count("fail"), ends.count("skip")
 
     def report(self):
-        """Print the figures that tests found, the skipped cases, the slowest tests, and the names
-        of the failed cases."""
+        """Print the figures that tests found, the skipped cases, the slowest tests, and each failed
+        case with the last line of its output, for logs of which only the end is kept."""
         for line in self.found:
             print(line)
         whys = {}
@@ -122,6 +130,7 @@ class Tally:
             print(f"{seconds:6.0f} s  {name} [{where}]")
         for text in self.new_failures():
             print(text)
-        for key in sorted(self.rows):
-            if self.outcome(key) == "fail":
-                print("failed:", ": ".join(key))
+        for key, ends in sorted(self.rows.items()):
+            texts = [text for _, outcome, text in ends if outcome == "fail"]
+            if texts:
+                print("failed:", ": ".join([*key, last_line(texts[0])]))

@@ -23,6 +23,7 @@ class Browser:
             pathlib.Path(self.profile, "Default").mkdir()
             pathlib.Path(self.profile, "Default/Preferences").write_text(json.dumps(preferences))
         (theirs_in, self.to), (self.back, theirs_out) = os.pipe(), os.pipe()
+        self.stderr = tempfile.TemporaryFile()
         env = {**os.environ, "HOME": self.profile, "TMPDIR": self.profile}
 
         def place() -> None:
@@ -38,7 +39,7 @@ class Browser:
              "--host-resolver-rules=MAP * ~NOTFOUND",
              f"--user-data-dir={self.profile}", *flags, "about:blank"],
             preexec_fn=place, close_fds=False, env=env, stdout=subprocess.DEVNULL,
-            stderr=subprocess.DEVNULL)
+            stderr=self.stderr)
         os.close(theirs_in)
         os.close(theirs_out)
         self.rest, self.number, self.session = b"", 0, ""
@@ -61,14 +62,22 @@ class Browser:
         os.close(self.to)  # which ends it
         self.process.wait()
         os.close(self.back)
+        self.stderr.close()
         shutil.rmtree(self.profile, ignore_errors=True)
+
+    def why_it_ended(self) -> str:
+        """The exit status and the last messages, on one line."""
+        status = self.process.wait()
+        self.stderr.seek(0)
+        lines = self.stderr.read().decode(errors="replace").splitlines()
+        return f"chromium has ended with status {status}: {' | '.join(lines[-3:])}"
 
     def hear(self) -> dict[str, Any]:
         """The next message, after taking down what the page asked for and complained of."""
         while b"\0" not in self.rest:
             more = os.read(self.back, 1 << 20)
             if not more:
-                raise EOFError("chromium has ended")
+                raise EOFError(self.why_it_ended())
             self.rest += more
         line, self.rest = self.rest.split(b"\0", 1)
         message: dict[str, Any] = json.loads(line)

@@ -167,6 +167,10 @@ class Window(Screens):
         self.size(1300)
         self.has("main h1")
 
+    def why_it_ended(self) -> str:
+        """This browser is the server's child, so only the server's status is known."""
+        return f"chromium has ended; the status of its server is {self.verb.poll()}"
+
     def close(self) -> None:
         """As a person closes it."""
         self.session = ""
