@@ -8,6 +8,7 @@
 #include <signal.h>
 #include <time.h>
 
+#include "fake/same_thread_transport.h" /* a network process would not see other_clock() */
 #include "keeper/s3_server.h"
 
 #define WORKERS 8u
