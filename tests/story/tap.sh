@@ -56,6 +56,10 @@ no_story() { # WHY: nothing of this can run here
     exit 0
 }
 
+long_form() { # fails in the short form of a story: see tests/slow.txt
+    [ "${SL_SHORT:-}" != 1 ]
+}
+
 the_end() {
     echo "1..$number"
     exit $failed
