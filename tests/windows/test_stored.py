@@ -14,6 +14,7 @@ from production import exits, must, same
 from wine import TOP, Wine, check, finish
 
 SHOT = 1777629600  # 2026-05-01 10:00 UTC
+TODAY = 1798718400  # 2026-12-31 12:00 UTC: fixed, because a stored request expires
 STORED = Path(os.environ.get("SL_SHARED", TOP.parent / "shared"), "stored")
 
 if not STORED.is_dir():
@@ -21,7 +22,7 @@ if not STORED.is_dir():
     sys.exit(0)
 
 for release in "format-1", "c955554", "58d9246":
-    with Wine() as w:
+    with Wine(now=TODAY) as w:
         # The keepers were in /srv/safelight-stored, and are found on whichever disk has them.
         top = w.drive("E") / "safelight-stored"
         subprocess.run(["tar", "-xf", Path(STORED, release + ".tar"),

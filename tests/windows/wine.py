@@ -91,9 +91,17 @@ def server_is_up(prefix):
                           stderr=subprocess.DEVNULL).returncode == 0
 
 
-def start_server(prefix):
+def clock_at(now):
+    """The variables with which a process's clock continues from that time."""
+    library = subprocess.check_output(["faketime", "-m", "now", "printenv", "LD_PRELOAD"],
+                                      env={"PATH": os.defpath}, text=True).strip()
+    return {"LD_PRELOAD": library, "FAKETIME": f"{now - int(time.time()):+}",
+            "DONT_FAKE_MONOTONIC": "1", "NO_FAKE_STAT": "1"}
+
+
+def start_server(prefix, env):
     server_is_up(prefix)  # the first call names the socket's folder; two at once would disagree
-    server = subprocess.Popen([SERVER, "--foreground", "--persistent"], env=environment(prefix),
+    server = subprocess.Popen([SERVER, "--foreground", "--persistent"], env=env,
                               stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL)
     deadline = time.monotonic() + 60
@@ -119,7 +127,7 @@ def template():
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not ready.exists():
             new = Path(tempfile.mkdtemp(dir=cache))
-            server = start_server(new)
+            server = start_server(new, environment(new))
             try:
                 subprocess.run([LOADER, "wineboot", "--init"], env=environment(new), check=True,
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
@@ -139,16 +147,16 @@ def copy_prefix(to):
 
 
 class Wine:
-    def __init__(self, exe=EXE):
+    def __init__(self, exe=EXE, now=None):
         self.folder = Path(tempfile.mkdtemp(prefix="safelight-wine-", dir="/var/tmp"))
         self.prefix, self.logs = self.folder / "prefix", self.folder / "logs"
         self.logs.mkdir()
         copy_prefix(self.prefix)
-        self.env = environment(self.prefix)
+        self.env = environment(self.prefix) | (clock_at(now) if now else {})
         self.stick = self.drive("S")
         shutil.copy(exe, self.stick / "safelight.exe")
         self.started = []
-        self.server = start_server(self.prefix)
+        self.server = start_server(self.prefix, self.env)
 
     def __enter__(self):
         return self

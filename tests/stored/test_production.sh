@@ -1,0 +1,19 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: a production that an earlier release wrote opens whole, and can be continued.
+# The productions are too large for the repository: they are in ../shared/stored, with their checks.
+# As root. usage: test_production.sh CHECK        Prints TAP.
+stored=${SL_SHARED:-$SL_SOURCE/../shared}/stored
+export TMPDIR=/var/tmp # keepers in memory prove nothing
+. "$SL_SOURCE/tests/story/tap.sh"
+[ -d "$stored" ] || no_story "no ../shared/stored beside the project"
+[ "$(id -u)" = 0 ] || no_story "this is not root"
+
+# A check mounts its production over /srv, which may hide the build folder and the check itself.
+mkdir program checks && cp "$stored/$1" checks && ln -s "$stored"/*.tar checks || exit 1
+find "${SAFELIGHT%/*}" -maxdepth 1 -type f -name 'safelight*' -perm -u+x -exec cp -t program {} +
+
+# Stored requests expire, and verifications grow old, so each run begins on the same day.
+that "production__opens_whole_and_continues" env DONT_FAKE_MONOTONIC=1 NO_FAKE_STAT=1 \
+    faketime "2026-12-31 12:00 UTC" sh "checks/$1" program/safelight
+the_end
