@@ -15,6 +15,11 @@ recorded() {
         grep "^ emscripten (= " "$SL_SOURCE"/safelight_*.buildinfo
 }
 that "buildinfo__names_the_package_and_the_compiler_of_its_pages" recorded
+has_no_build_path() {
+    dpkg-deb --fsys-tarfile "$SL_SOURCE"/safelight_*.deb >files.tar &&
+        ! grep -aoE '/tmp\.[[:alnum:]]{10}/safelight' files.tar
+}
+that "package__does_not_name_its_build_folder" has_no_build_path
 content() { lintian --fail-on error,warning "$SL_SOURCE"/safelight_*.deb; }
 that "package__has_nothing_that_lintian_knows_to_be_wrong" content
 the_end
