@@ -13,7 +13,7 @@ add_project_arguments('-D_GNU_SOURCE', '-D_FILE_OFFSET_BITS=64', language: 'c')
 cc = meson.get_compiler('c')
 add_project_arguments(cc.get_supported_arguments(
   '-Wshadow', '-Wconversion', '-Wsign-conversion', '-Wmissing-prototypes', '-Wstrict-prototypes',
-  '-Wundef', '-Wcast-qual', '-Wwrite-strings', '-Wformat=2', '-Wvla',
+  '-Wundef', '-Wcast-qual', '-Wwrite-strings', '-Wformat=2', '-Wvla', '-Wdate-time',
   '-fstack-protector-strong', '-fstack-clash-protection', '-fcf-protection',
   '-fno-delete-null-pointer-checks', '-ftrivial-auto-var-init=zero'),
   language: 'c')
@@ -88,18 +88,21 @@ endforeach
 # Some tests run the clients in their own process (tests/fake/same_thread_transport.h).
 test_dep = module_dep + {'keeper': module_dep['client'],
                          'api': [module_dep['api'], module_dep['client']]}
+program_path = {'SAFELIGHT': meson.project_build_root() / 'safelight'}
 foreach module, libraries : test_dep
   if fs.exists('tests' / module / 'meson.build')
     # That file sets these lists of test_<name>.c. CONTRIBUTING.md describes the suites.
     unit_tests = [] # fast: in ./check --quick, in ./check, and again under ASan
     main_tests = [] # in ./check
-    long_tests = [] # in ./check --all
-    fault_tests = [] # in ./check --all: long series of injected faults
-    asan_tests = [] # in ./check --all, under ASan
+    long_tests = [] # in the second tier
+    fault_tests = [] # in the second tier: long series of injected faults
+    asan_tests = [] # in the second tier, under ASan
     tsan_tests = [] # in ./check --all, under TSan; may be in another list too
     unfilled = []   # of all these, the ones whose buffers are too large for heap_fill
     fuzzers = []    # fuzz_<name>.c
     subdir('tests' / module)
+    # ./check builds the program for the tests that get its path.
+    program = module in ['api', 'journal', 'keeper', 'transfer'] ? program_path : {}
     suites_of = {}
     foreach row : [[unit_tests, ['unit', 'main', 'asan']], [main_tests, ['main']],
                    [long_tests, ['long']], [fault_tests, ['faults']], [asan_tests, ['asan']],
@@ -119,8 +122,7 @@ foreach module, libraries : test_dep
       test(module + ' ' + name, exe, protocol: 'tap', timeout: name in fault_tests ? 3000 : 1200,
         suite: suites, priority: simulator ? 100 : 0, # the longest start first
         env: {'SL_SOURCE': meson.current_source_dir(),
-              'SAFELIGHT': meson.project_build_root() / 'safelight',
-              'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill} + later_worlds)
+              'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill} + later_worlds + program)
     endforeach
     foreach name : fuzzers
       fuzz_targets += [[module, name]]
@@ -168,3 +170,5 @@ test('api in_hunt, short', test_programs['api in_hunt'], protocol: 'tap', timeou
 subdir('tests/fuzz')
 subdir('tests/repository')
 subdir('tests/page')
+subdir('tests/stored')
+subdir('tests/windows')

@@ -5,7 +5,7 @@
 CONTRIBUTING.md describes the tiers and the suites. The last line printed is the sum of all cases.
 """
 import argparse
-import concurrent.futures
+import fcntl
 import os
 import pathlib
 import shutil
@@ -13,114 +13,156 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 import traceback
 
-from check_runner import CACHE, CORES, NOBODY, TOP, WORK, Build, Runner, as_ordinary_user
-from check_sample import Sample, sample_of
+from check_builds import ASAN, GCC, TIDY, TOP, TSAN, Build, compile_targets, configure
+from check_runner import NOBODY, Job, Runner, as_ordinary_user
+from check_selection import (PROGRAM, Test, UnknownName, in_starting_order, named, read_table,
+                             short_forms, tests_of)
 
 TOOLS = TOP / "tools"
-SANITIZED = ["-Ddebug=false", "-Db_lundef=false"]
-GCC = Build("gcc", "gcc", ["-Doptimization=2", "-Ddebug=false"])
-# Not optimised: that compiles three times as fast, and the hot loops are in libraries. The coverage
-# counters let libFuzzer use the same objects.
-ASAN = Build("asan", "clang", [*SANITIZED, "-Doptimization=0", "-Db_sanitize=address,undefined",
-                               "-Dc_args=-g1", "-Dfuzz=true", "-Dfuzz_compares=false"], 4)
-# TSan's memory map needs fixed addresses.
-TSAN = Build("tsan", "clang", [*SANITIZED, "-Doptimization=1", "-Db_sanitize=thread",
-                               "-Dc_args=-g1"], 6, ("setarch", "-R"))
-TIDY = Build("tidy", "clang", ["--buildtype=release"])  # only configured, for its compiler options
+WORK = TOP / "build-check"
+# Clean results of clang-tidy and of the proofs. Deleting it costs only time.
+CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
+JOBS = len(os.sched_getaffinity(0)) + 1  # one more, because many tests wait for a disk or a server
 FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "format"]
-SLOW_CHECKERS = ["headers", "lint"]
-TRANSLATIONS = ["safelight-gmo"]
-FUZZ_SECONDS = 120
+PARALLEL_CHECKERS = {"format", "headers", "tidy", "proofs"}
+SECOND_TIER = ["faults", "long", "root", "stored", "wine"]
+FUZZ_SECONDS_EACH = 5
+# Tests see nothing that differs between machines or runs.
+FIXED_ENVIRONMENT = {
+    "PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8", "TERM": "dumb",
+    "PYTHONHASHSEED": "0",
+    # Packs are large, so the default quarantine of 256 MiB would cost a third of the run time.
+    "ASAN_OPTIONS": "strict_string_checks=1:detect_stack_use_after_return=1:"
+                    "allocator_may_return_null=1:quarantine_size_mb=32",
+    "UBSAN_OPTIONS": "halt_on_error=1:print_stacktrace=1",
+    "TSAN_OPTIONS": "halt_on_error=1:second_deadlock_stack=1",
+}
 
 
-def run_checkers(runner: Runner, names: list[str]) -> None:
-    """Static checks of the source."""
-    for name in names:
-        runner.step(name, ["nice", sys.executable, TOOLS / f"check_{name}.py"])
+def environment(home: str) -> dict[str, str]:
+    inherited = {name: value for name, value in os.environ.items()
+                 if name in ("CI", "SL_SHARED", "SL_SEED", "SL_NO_INSTALL") or
+                 name.startswith("CCACHE_")}
+    return {**FIXED_ENVIRONMENT, **inherited, "HOME": home, "TMPDIR": home}
 
 
-def proxies() -> dict[str, str]:
-    """For the steps that download packages."""
-    return {name: value for name, value in os.environ.items() if name.endswith("_proxy") or
-            name == "SL_SOURCE_FILES"}
+def install(*groups: str) -> None:
+    """Not a job, because sudo may ask for a password."""
+    if subprocess.run([TOOLS / "need.sh", *groups], check=False).returncode != 0:
+        raise RuntimeError(f"cannot install the packages of these groups: {' '.join(groups)}")
+
+
+def checker(name: str, *arguments: str | pathlib.Path) -> Job:
+    return Job(name, [sys.executable, TOOLS / f"check_{name}.py", *arguments], cwd=TOP,
+               alone=name in PARALLEL_CHECKERS)
+
+
+def cross_compile(runner: Runner, folder: str) -> bool:
+    """Builds "page" or "windows". Both download the sources of libraries."""
+    install(folder)
+    env = {name: value for name, value in os.environ.items()
+           if name.endswith("_proxy") or name == "SL_SOURCE_FILES"}
+    return runner.step(Job(f"build {folder}", [TOP / folder / "build"], env))
+
+
+def build_tests(runner: Runner, build: Build, tests: list[Test], *more: str) -> bool:
+    """Builds only what these tests need, and the targets in `more`."""
+    targets = [*more, *(target for test in tests for target in test.targets)]
+    if targets and not compile_targets(runner, build, targets):
+        return False
+    if os.geteuid() == 0:
+        subprocess.run(["chown", "-hR", f"{NOBODY}:{NOBODY}", build.folder], check=True)
+    return True
+
+
+def run_tests(runner: Runner, title: str, tests: list[Test], *others: Job) -> None:
+    possible = []
+    for test in tests:
+        if test.suites & {"root", "stored"} and os.geteuid() != 0:
+            runner.tally.add(test.name, "runs as root", test.job.build, "skip", "this is not root")
+        else:
+            possible.append(test)
+    runner.run(title, [*others, *in_starting_order(possible)])
 
 
 def first_tier(runner: Runner, suite: str) -> bool:
-    """One build and one suite. Returns whether the program could be built."""
-    with concurrent.futures.ThreadPoolExecutor(1) as beside:
-        checkers = beside.submit(run_checkers, runner, FAST_CHECKERS)
-        built = runner.configure(GCC) and runner.compile(GCC, suite, TRANSLATIONS)
-        checkers.result()
-    if built:
-        runner.test(GCC, suite, 2 * CORES)  # many tests wait for a disk or a server
-    return built
+    """The fast checkers, one build and one suite. Returns whether the program could be built."""
+    runner.run("checkers", [checker(name) for name in FAST_CHECKERS])
+    if not configure(runner, [GCC]):
+        return False
+    tests = tests_of(GCC, suite)
+    if not build_tests(runner, GCC, tests, *PROGRAM):
+        return False
+    run_tests(runner, "tests", tests)
+    return True
 
 
-def address_sanitizer_and_tidy(runner: Runner) -> None:
-    """The ASan build, and what needs it: fuzzing and clang-tidy."""
-    if runner.configure(ASAN) and runner.compile(ASAN, "asan", TRANSLATIONS):
-        runner.test(ASAN, "asan", CORES)
-        runner.step("fuzzing", ["nice", TOOLS / "fuzz.sh", "--rotate", FUZZ_SECONDS, ASAN.folder])
-    if runner.configure(TIDY):
-        runner.step("tidy", ["nice", sys.executable, TOOLS / "check_tidy.py", TOP, TIDY.folder,
-                             CACHE / "tidy", GCC.folder, ASAN.folder])
-
-
-def root_then_thread_sanitizer(runner: Runner, sample: Sample) -> None:
-    """The tests that need root, the slow checkers, the proofs, and the TSan build."""
-    runner.test(GCC, "root", 1, sample)
-    run_checkers(runner, SLOW_CHECKERS)
-    runner.step("proofs", ["nice", sys.executable, TOOLS / "check_proofs.py",
-                           "--memory", CACHE / "proofs"])
-    if runner.configure(TSAN) and runner.compile(TSAN, "tsan", TRANSLATIONS):
-        runner.test(TSAN, "tsan", CORES, sample)
-
-
-def install_second_tier() -> None:
-    """Called only after the first tier, so that a bare system proves that tier's package list."""
-    groups = ["sanitizers", "all", "proofs", "windows"]
-    if subprocess.run([TOOLS / "need.sh", *groups], check=False).returncode != 0:
-        raise RuntimeError("the packages of the second tier could not be installed")
-
-
-def second_tier(runner: Runner, parts: int) -> None:
-    """Everything else. Queues run side by side, so that waiting tests leave no core idle."""
-    if not (runner.compile(GCC, "faults") and runner.compile(GCC, "long", ["benchmarks"]) and
-            runner.compile(GCC, "root", ["tests/net/dial"])):
+def second_tier(runner: Runner, everything: bool) -> None:
+    """The fixed set of .ci/run, or all the rest. A failed build costs only its own tests."""
+    # Not before the first tier, so that a bare system proves that tier's list of packages.
+    install("sanitizers", "linters", "second", "windows", "wine", *["all", "proofs"] * everything)
+    suites = {GCC: SECOND_TIER, ASAN: ["asan"], **({TSAN: ["tsan"]} if everything else {})}
+    if not configure(runner, [*suites, TIDY]):
         return
-    sample = sample_of(TOP, parts)
-    with concurrent.futures.ThreadPoolExecutor(5) as pool:
-        try:
-            queues = [pool.submit(runner.test, GCC, "faults", CORES, sample)]  # needs no package
-            install_second_tier()
-            queues += [pool.submit(runner.test, GCC, "long", CORES + 1, sample),
-                       pool.submit(root_then_thread_sanitizer, runner, sample),
-                       pool.submit(address_sanitizer_and_tidy, runner),
-                       pool.submit(runner.step, "build windows",
-                                   [TOP / "windows/build", WORK / "windows"], proxies())]
-            for queue in queues:
-                queue.result()
-        except BaseException:
-            runner.cancel()
-            raise
+    tests = []
+    for build, names in suites.items():
+        own = tests_of(build, *names)
+        if build_tests(runner, build, own, *PROGRAM, *["benchmarks"] * (build == GCC)):
+            tests += own
+    if not cross_compile(runner, "windows"):
+        tests = [test for test in tests if "wine" not in test.suites]
+    if not everything:
+        tests = short_forms(tests, read_table("tests/slow.txt"))
+    run_tests(runner, "second tier", tests, checker("lint"))
+    runner.step(checker("headers"))
+    runner.step(checker("tidy", *["--deep"] * everything, TOP, TIDY.folder, CACHE / "tidy",
+                        GCC.folder, ASAN.folder))
+    if everything:
+        runner.step(checker("proofs", "--memory", CACHE / "proofs"))
+        runner.step(Job("fuzzing", [TOOLS / "fuzz.sh", FUZZ_SECONDS_EACH, "*", ASAN.folder]))
+
+
+def named_tests(runner: Runner, chosen: argparse.Namespace) -> None:
+    """The tests of some modules, all in the gcc build."""
+    if not configure(runner, [GCC]):
+        return
+    tests = named(tests_of(GCC, "main", "asan", "tsan", *SECOND_TIER), chosen.names,
+                  {} if chosen.all else read_table("tests/slow.txt"))
+    suites = {suite for test in tests for suite in test.suites}
+    if not suites.isdisjoint(SECOND_TIER):
+        install("sanitizers", "linters", "second", *["wine"] * ("wine" in suites),
+                *["all", "proofs"] * chosen.all)
+    if suites & {"browser", "wine"} and not cross_compile(runner, "page"):
+        return
+    if "wine" in suites and not cross_compile(runner, "windows"):
+        return
+    if build_tests(runner, GCC, tests):
+        run_tests(runner, "tests", tests)
 
 
 def check(runner: Runner, chosen: argparse.Namespace) -> int:
-    """Run the chosen tiers and print the results. Returns the exit status."""
+    """Runs what was chosen, and prints the results. Returns the exit status."""
     try:
-        if chosen.all:  # the program embeds the pages, so they come first
-            runner.step("build pages", [TOP / "page/build"], proxies())
-        built = first_tier(runner, "unit" if chosen.quick else "main")
-        if chosen.all and built:
-            print(f"first tier done after {time.monotonic() - runner.began:.0f} s", flush=True)
-            second_tier(runner, chosen.sample)
+        if chosen.names:
+            named_tests(runner, chosen)
+        elif chosen.ci or chosen.all:
+            cross_compile(runner, "page")  # the program embeds the pages, so they come first
+            if first_tier(runner, "main"):
+                second_tier(runner, chosen.all)
+        else:
+            first_tier(runner, "unit" if chosen.quick else "main")
+    except UnknownName as error:
+        print(f"check: {error}", file=sys.stderr)
+        return 2
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())
-    runner.tally.report()
-    passed, failed, skipped = runner.tally.counts()
+    tally = runner.tally
+    (runner.logs / "cases.txt").write_text(
+        "".join(f"{': '.join(key)}\t{tally.outcome(key)}\n" for key in sorted(tally.rows)), "utf-8")
+    tally.report()
+    passed, failed, skipped = tally.counts()
     print(f"{passed} passed, {failed} failed, {skipped} skipped", flush=True)
     return 1 if failed or not passed else 0
 
@@ -128,7 +170,8 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
 def check_in_a_copy(home: str) -> int:
     """Run the same check in a copy that the ordinary user can read. Returns its exit status."""
     copy = pathlib.Path(home) / "copy" / "main"
-    print(f"an ordinary user cannot read {TOP}: working in a copy", flush=True)
+    print(f"an ordinary user cannot read {TOP}: working in a copy\n"
+          f"  its logs will be in {WORK} afterwards", flush=True)
     shutil.copytree(TOP, copy, symlinks=True,
                     ignore=lambda folder, names: [name for name in names if folder == str(TOP) and
                                                   name.split("-")[0] in ("build", ".git")])
@@ -136,19 +179,33 @@ def check_in_a_copy(home: str) -> int:
     if shared.is_dir():  # real clips and other people's test vectors
         shutil.copytree(shared, copy.parent / "shared", symlinks=True)
     env = {name: value for name, value in os.environ.items() if name != "SL_SHARED"}
-    return subprocess.run([sys.executable, copy / "tools/check.py", *sys.argv[1:]], env=env,
-                          check=False).returncode
+    try:
+        return subprocess.run([sys.executable, copy / "tools/check.py", *sys.argv[1:]], env=env,
+                              check=False).returncode
+    finally:
+        if (copy / WORK.name).is_dir():
+            shutil.copytree(copy / WORK.name, WORK, dirs_exist_ok=True)
+
+
+def parse_arguments() -> argparse.Namespace:
+    """./check prints the help."""
+    parser = argparse.ArgumentParser("./check", add_help=False)
+    tier = parser.add_mutually_exclusive_group()
+    for option in ("--quick", "--ci", "--all"):
+        tier.add_argument(option, action="store_true")
+    parser.add_argument("names", nargs="*", metavar="MODULE")
+    chosen = parser.parse_intermixed_args()
+    if chosen.names and (chosen.quick or chosen.ci):
+        parser.error("only --all can be combined with a module")
+    seed = os.environ.get("SL_SEED", "1")
+    if not (seed.isascii() and seed.isdigit() and int(seed) > 0):
+        parser.error("SL_SEED must be a whole number above 0")
+    return chosen
 
 
 def main() -> int:
-    """Give the tests a temporary home, and check."""
-    parser = argparse.ArgumentParser(description="builds Safelight and runs its tests")
-    tier = parser.add_mutually_exclusive_group()
-    tier.add_argument("--quick", action="store_true", help="only unit tests and fast checkers")
-    tier.add_argument("--all", action="store_true", help="the second tier too")
-    parser.add_argument("--sample", type=int, default=1, choices=range(1, 100), metavar="N",
-                        help="with --all: one of N parts of the slowest work")
-    chosen = parser.parse_args()
+    """Gives the tests a temporary home, and checks."""
+    chosen = parse_arguments()
     home = tempfile.mkdtemp(prefix="safelight-check-", dir="/var/tmp")
     try:
         if os.geteuid() == 0:
@@ -157,7 +214,12 @@ def main() -> int:
                           check=False).returncode != 0:
             return check_in_a_copy(home)
         WORK.mkdir(exist_ok=True)
-        return check(Runner(home), chosen)
+        with (WORK / "lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            return check(Runner(WORK, environment(home), JOBS), chosen)
+    except BlockingIOError:
+        print("check: another ./check is running in this folder", file=sys.stderr)
+        return 2
     except KeyboardInterrupt:
         print("interrupted")
         return 130

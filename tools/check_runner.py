@@ -1,68 +1,41 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps of ./check: run a checker, compile a build, run one suite of tests.
-
-Tests run as an ordinary user even when root starts them, because root can read everything and so
-cannot test a refusal. Logs stay in build-check/.
-"""
+"""Runs the jobs of ./check under one limit on parallel work, shows progress, and keeps the logs."""
+import contextlib
 import dataclasses
-import json
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import signal
 import subprocess
+import sys
 import time
 from typing import Mapping, Sequence
 
-from check_sample import Sample
 from tally import Tally
 
 Command = Sequence[str | int | pathlib.Path]
 
-TOP = pathlib.Path(__file__).resolve().parents[1]
-WORK = TOP / "build-check"
-# Compiled objects and clean lint results. Deleting it costs only time.
-CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
 NOBODY = 65534  # the user nobody and the group nogroup, on every Debian
-CORES = os.cpu_count() or 1
-STEP_SECONDS_MAX = 5000
-LINKER = "gold"  # links the hundreds of test programs four times as fast as the default
-# Under ASan it prints thousands of these, which would hide the error of a failed build.
+NINJA_STATUS = re.compile(r"^\[(\d+)/(\d+)\] .*\n", re.M)
+# Under ASan, gold prints thousands of these, which would hide the error of a failed build.
 LINKER_NOISE = re.compile(r"^\S+: warning: Cannot export local symbol '__asan_\w+'\n", re.M)
-SANITIZER_OPTIONS = {
-    # Packs are large, so the default quarantine of 256 MiB would cost a third of the run time.
-    "ASAN_OPTIONS": "strict_string_checks=1:detect_stack_use_after_return=1:"
-                    "allocator_may_return_null=1:quarantine_size_mb=32",
-    "UBSAN_OPTIONS": "halt_on_error=1:print_stacktrace=1",
-    "TSAN_OPTIONS": "halt_on_error=1:second_deadlock_stack=1",
-}
 
 
 @dataclasses.dataclass
-class Build:
-    """A compiler with its meson options."""
+class Job:
+    """A test program, a checker or a step of a build."""
     name: str
-    compiler: str
-    options: list[str]
-    timeout_factor: int = 1
-    wrapper: tuple[str, ...] = ()  # a command that starts its tests
-
-    @property
-    def folder(self) -> pathlib.Path:
-        """Where it is built."""
-        return WORK / self.name
-
-
-def stop(child: subprocess.Popen[bytes]) -> None:
-    """End a command and all its children: first with SIGTERM, then with SIGKILL."""
-    for sign in (signal.SIGTERM, signal.SIGKILL):
-        try:
-            os.killpg(child.pid, sign)
-            child.wait(timeout=10)
-            return
-        except (ProcessLookupError, subprocess.TimeoutExpired):
-            pass
+    command: Command
+    env: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    cwd: pathlib.Path | None = None
+    timeout: float = 5000
+    build: str = ""  # set for a test, which prints TAP; any other job counts as one case
+    locks: frozenset[str] = frozenset()  # jobs that share a lock never run together
+    alone: bool = False  # it uses all cores itself, or changes what other jobs read
+    drop_root: bool = False
+    forbidden_output: re.Pattern[str] | None = None
 
 
 def as_ordinary_user() -> list[str]:
@@ -73,120 +46,147 @@ def as_ordinary_user() -> list[str]:
             "--inh-caps=-all", "--bounding-set=-all", "--no-new-privs"]
 
 
-def tests_of(build: Build, suite: str) -> list[dict]:
-    """What meson knows about the tests in a suite."""
-    tests = json.loads((build.folder / "meson-info/intro-tests.json").read_text("utf-8"))
-    return [test for test in tests if f"safelight:{suite}" in test["suite"]]
+class Process:
+    """A running job. Its output goes straight to files, so an interrupted run loses none."""
+
+    def __init__(self, job: Job, env: Mapping[str, str], logs: pathlib.Path) -> None:
+        self.job, self.began, self.timed_out = job, time.monotonic(), False
+        stem = "-".join(re.findall(r"\w+", f"{job.name} {job.build}"))
+        self.out, self.err = logs / f"{stem}.log", logs / f"{stem}.err"
+        prefix = as_ordinary_user() if job.drop_root else []
+        with self.out.open("ab") as out, self.err.open("ab") as err:
+            for log in (out, err):
+                log.truncate(0)
+                if prefix:  # or the test could not open /dev/stderr
+                    os.fchown(log.fileno(), NOBODY, NOBODY)
+            # With `env`, a missing program is one failed job and not the end of the run.
+            self.child = subprocess.Popen(
+                [*prefix, "env", *map(str, job.command)], stdin=subprocess.DEVNULL, stdout=out,
+                stderr=err, cwd=job.cwd, env={**env, **job.env}, start_new_session=True)
+
+    def has_ended(self) -> bool:
+        """Also ends a job that has passed its deadline."""
+        if self.child.poll() is None and time.monotonic() - self.began > self.job.timeout:
+            self.timed_out = True
+            self.stop()
+        return self.child.poll() is not None
+
+    def stop(self) -> None:
+        """Ends the job and its children, after ten seconds for cleaning up."""
+        for number in (signal.SIGTERM, signal.SIGKILL):
+            with contextlib.suppress(ProcessLookupError, subprocess.TimeoutExpired):
+                os.killpg(self.child.pid, number)
+                self.child.wait(timeout=10)
 
 
-def outputs_of(build: Build) -> dict[str, list[str]]:
-    """The files that each of meson's targets makes, by its id."""
-    targets = json.loads((build.folder / "meson-info/intro-targets.json").read_text("utf-8"))
-    return {target["id"]: target["filename"] for target in targets}
+def may_start(job: Job, running: list[Process], limit: int) -> bool:
+    return len(running) < limit and not any(
+        job.alone or other.job.alone or job.locks & other.job.locks for other in running)
+
+
+class Progress:
+    """One line that is rewritten on a terminal, and repeated now and then in a log."""
+
+    def __init__(self, title: str, total: int) -> None:
+        self.title, self.total, self.terminal = title, total, sys.stdout.isatty()
+        self.interval = 1 if self.terminal else 60 if os.environ.get("CI") else 10
+        self.began = self.shown = time.monotonic()
+
+    def update(self, done: int, running: list[Process]) -> None:
+        if not running or time.monotonic() - self.shown < self.interval:
+            return
+        self.shown = time.monotonic()
+        if self.total > 1:
+            state = f"{done} of {self.total}; now {', '.join(one.job.name for one in running)}"
+        else:
+            counts = NINJA_STATUS.findall(running[0].out.read_text("utf-8", "replace"))
+            state = " of ".join(counts[-1]) if counts else ""
+        line = self.line("...", state)
+        if self.terminal:
+            print(f"\r{line[:shutil.get_terminal_size().columns - 1]}\033[K", end="", flush=True)
+        else:
+            print(line, flush=True)
+
+    def line(self, outcome: str, details: str) -> str:
+        seconds = time.monotonic() - self.began
+        return f"{self.title:<18} {outcome:<7} {seconds:4.0f} s   {details}".rstrip()
+
+    def say(self, text: str) -> None:
+        print("\r\033[K" * self.terminal + text, flush=True)
 
 
 class Runner:
-    """Runs steps, from any thread, and counts their results."""
+    """Runs one group of jobs after another, and counts their cases."""
 
-    def __init__(self, home: str) -> None:
-        self.tally = Tally()
-        self.began = time.monotonic()
-        self.children: set[subprocess.Popen[bytes]] = set()
-        self.cancelled = False
-        # Tests see nothing that differs between machines.
-        self.env = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": home, "TMPDIR": home,
-                    "LANG": "C.UTF-8", "TERM": "dumb", "CCACHE_DIR": str(CACHE / "ccache"),
-                    "CCACHE_MAXSIZE": "4G", "CCACHE_DEPEND": "1", **SANITIZER_OPTIONS}
-        self.env |= {name: os.environ[name] for name in ("CI", "SL_SHARED") if name in os.environ}
+    def __init__(self, work: pathlib.Path, env: Mapping[str, str], limit: int) -> None:
+        self.env, self.limit, self.tally = env, limit, Tally()
+        self.logs, self.failures = work / "logs", work / "failures"
+        self.times = ["seconds\tprocessor seconds\tjob\tbuild\n"]
+        shutil.rmtree(self.logs, ignore_errors=True)
+        self.logs.mkdir(parents=True)
+        self.failures.mkdir(exist_ok=True)
 
-    def cancel(self) -> None:
-        """End every running step, and start no other."""
-        self.cancelled = True
-        for child in list(self.children):
-            stop(child)
+    def step(self, job: Job) -> bool:
+        return self.run(job.name, [job])
 
-    def run(self, name: str, command: Command, env: Mapping[str, str]) -> tuple[bool, str]:
-        """Whether the command succeeded in time, and its output."""
-        if self.cancelled:
-            return False, "cancelled"
-        log = WORK / f"{name.replace(' ', '-')}.log"
-        with log.open("wb") as out:
-            child = subprocess.Popen([str(word) for word in command], stdin=subprocess.DEVNULL,
-                                     stdout=out, stderr=subprocess.STDOUT, cwd=TOP,
-                                     env={**self.env, **env}, start_new_session=True)
-            self.children.add(child)
-            try:
-                child.wait(timeout=STEP_SECONDS_MAX)
-            except subprocess.TimeoutExpired:
-                out.write(f"\nstopped after {STEP_SECONDS_MAX} s\n".encode())
-            finally:
-                if child.poll() is None:
-                    stop(child)
-                self.children.discard(child)
-        return child.returncode == 0, LINKER_NOISE.sub("", log.read_text("utf-8", "replace"))
-
-    def show(self, name: str, good: bool, began: float, details: str = "") -> None:
-        """Print a step's line and its failures at once, so that a later timeout hides none."""
-        line = f"{name:<16} {'ok' if good else 'FAILED':<7} {time.monotonic() - began:4.0f} s"
-        print("\n".join([f"{line}   {details}".rstrip(), *self.tally.new_failures()]), flush=True)
-
-    def step(self, name: str, command: Command, env: Mapping[str, str] | None = None) -> bool:
-        """Run a command that counts as one case."""
-        began = time.monotonic()
-        good, output = self.run(name, command, env or {})
-        self.tally.add("check", name, "check", "pass" if good else "fail", output)
-        self.show(name, good, began)
-        return good
-
-    def configure(self, build: Build) -> bool:
-        """Set up the build folder, unless it already has these options."""
-        compiler = f"ccache {build.compiler}" if shutil.which("ccache") else build.compiler
-        options = [*build.options, "-Dwerror=true", "--prefix=/usr", str(TOP)]
-        stamp, wanted = build.folder / "check-options", "\n".join([compiler, LINKER, *options])
-        if stamp.exists() and stamp.read_text("utf-8") == wanted:
-            command: Command = ["ninja", "-C", build.folder, "build.ninja"]
-        else:
-            shutil.rmtree(build.folder, ignore_errors=True)
-            command = ["meson", "setup", *options, build.folder]
-        good = self.step(f"configure {build.name}", command, {"CC": compiler, "CC_LD": LINKER})
-        if good:
-            stamp.write_text(wanted, "utf-8")
-        return good
-
-    def compile(self, build: Build, suite: str, more: Sequence[str] = ()) -> bool:
-        """Build only what the tests of one suite need, and the targets in `more`."""
-        targets = {"safelight", *more}
-        outputs = outputs_of(build)
-        for test in tests_of(build, suite):
-            targets |= {str(pathlib.Path(file).relative_to(build.folder))
-                        for target in test["depends"] for file in outputs[target]}
-        # At low priority, because tests that wait for a server have deadlines.
-        return self.step(f"build {suite}", ["nice", "ninja", "-C", build.folder, "--quiet", "-k", 0,
-                                            "-j", CORES + 1, *sorted(targets)])
-
-    def test(self, build: Build, suite: str, at_once: int, sample: Sample = Sample()) -> None:
-        """Run one suite. The suite 'root' keeps root, and is skipped without it."""
-        began, is_root = time.monotonic(), os.geteuid() == 0
-        if suite == "root" and not is_root:
-            for test in tests_of(build, suite):
-                self.tally.add(test["name"], "runs as root", suite, "skip", "this is not root")
-            return
-        if is_root and suite != "root":
-            subprocess.run(["chown", "-hR", f"{NOBODY}:{NOBODY}", build.folder], check=True)
-        names = [test["name"] for test in tests_of(build, suite)]
-        for name in set(names).intersection(sample.left_out):
-            self.tally.add(name, "is in the sample", suite, "skip", "another commit's turn")
-            names.remove(name)
-        results = build.folder / f"meson-logs/{suite}.json"
-        results.unlink(missing_ok=True)
-        good, output = self.run(f"test {suite}", [
-            *build.wrapper, *([] if suite == "root" else as_ordinary_user()), "meson", "test",
-            "-C", build.folder, "--no-rebuild", "--logbase", suite, "--suite", suite,
-            "--timeout-multiplier", build.timeout_factor, "--num-processes", at_once, *names],
-            sample.env)
-        outcomes = self.tally.add_log(results, suite)
-        if not outcomes or (not good and "fail" not in outcomes):
-            self.tally.add("meson test", "runs to its end", suite, "fail", output)
-        self.show(f"test {suite}", good and bool(outcomes) and "fail" not in outcomes, began,
-                  f"{outcomes.count('pass')} passed, {outcomes.count('fail')} failed, "
+    def run(self, title: str, jobs: Sequence[Job]) -> bool:
+        """Starts the jobs in their order, as the limit and the locks allow. True if none failed."""
+        waiting, progress = list(jobs), Progress(title, len(jobs))
+        running: list[Process] = []
+        outcomes: list[str] = []
+        try:
+            while waiting or running:
+                while len(running) < self.limit and (job := next(
+                        (job for job in waiting if may_start(job, running, self.limit)), None)):
+                    waiting.remove(job)
+                    running.append(Process(job, self.env, self.logs))
+                progress.update(len(jobs) - len(waiting) - len(running), running)
+                time.sleep(0.02)
+                for process in list(running):
+                    before = processor_seconds()
+                    if process.has_ended():
+                        running.remove(process)
+                        outcomes += self.record(process, processor_seconds() - before, progress)
+        finally:
+            for process in running:
+                process.stop()
+        counts = (f"{outcomes.count('pass')} passed, {outcomes.count('fail')} failed, "
                   f"{outcomes.count('skip')} skipped")
+        good = "fail" not in outcomes
+        progress.say(progress.line("ok" if good else "FAILED", counts * (outcomes != ["pass"])))
+        return good
+
+    def record(self, process: Process, processor: float, progress: Progress) -> list[str]:
+        """Counts the cases of a job that has ended, and shows a failure at once."""
+        job, status = process.job, process.child.returncode
+        seconds = time.monotonic() - process.began
+        out, err = (log.read_text("utf-8", "replace") for log in (process.out, process.err))
+        if process.timed_out:
+            err += f"\nstopped after {job.timeout:.0f} s\n"
+        good = status == 0 and not process.timed_out
+        if job.build:
+            planned = re.search(r"^1\.\.\d", out, re.M)
+            result = "SKIP" if status == 77 else "OK" if good and planned else "ERROR"
+            outcomes = self.tally.add_run({"name": job.name, "result": result, "returncode": status,
+                                           "stdout": out, "stderr": err, "duration": seconds},
+                                          job.build)
+        else:
+            text = NINJA_STATUS.sub("", LINKER_NOISE.sub("", out + err))
+            forbidden = job.forbidden_output and job.forbidden_output.search(text)
+            outcomes = ["pass" if good and not forbidden else "fail"]
+            self.tally.add("check", job.name, "check", outcomes[0], text)
+        self.times.append(f"{seconds:.1f}\t{processor:.1f}\t{job.name}\t{job.build}\n")
+        (self.logs / "times.tsv").write_text("".join(self.times), "utf-8")
+        if "fail" in outcomes:
+            # The name has the time, so that a second attempt does not replace the evidence.
+            kept = self.failures / (time.strftime("%Y%m%d-%H%M%S-") + process.out.name)
+            kept.write_text(f"$ {shlex.join(map(str, job.command))}\n{out}\n"
+                            f"--- standard error\n{err}\n--- exit status {status}\n", "utf-8")
+            progress.say("\n".join([*self.tally.new_failures(), f"    whole log: {kept}"]))
+        return outcomes
+
+
+def processor_seconds() -> float:
+    """Of all jobs that have ended."""
+    times = os.times()
+    return times.children_user + times.children_system

@@ -3,14 +3,14 @@
 """clang-tidy, as .clang-tidy says, finds nothing in the C files under src/, nor in those tests that
 tools/older.txt does not name.
 
-usage: check_tidy.py SOURCE-FOLDER BUILD-FOLDER [MEMORY-FOLDER BUILT-FOLDER...]
+usage: check_tidy.py [--deep] SOURCE-FOLDER BUILD-FOLDER [MEMORY-FOLDER BUILT-FOLDER...]
 BUILD-FOLDER is one with clang (its compile_commands.json is read). What was found well once is not
 looked at again while nothing that clang-tidy sees of it has changed: the memory has an empty file
 for each, named by a hash over all of that. Which headers these are is read from the
 BUILT-FOLDERs, where it was compiled.
 
-The analyzer walks so many steps into every function; as many as it likes only in the files that
-were changed last: all of them would take longer than the rest of the gate.
+The analyzer walks so many steps into every function; with --deep, as many as it likes in the files
+that were changed last: all of them would take longer than the rest of the gate.
 """
 import concurrent.futures
 import functools
@@ -126,6 +126,7 @@ def forget_old(memory):
 
 
 def main():
+    deep = sys.argv[1] == "--deep" and sys.argv.pop(1)
     top, build = pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2]).resolve()
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, check=True).stdout
     rules = version + (top / ".clang-tidy").read_bytes() + MODEL.read_bytes()
@@ -146,7 +147,7 @@ def main():
         return found
 
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        answers = pool.map(look, to_look_at(build, mine, new_files(top), memory))
+        answers = pool.map(look, to_look_at(build, mine, new_files(top) if deep else set(), memory))
         found = [line for lines in answers for line in lines]
     bad = sorted({line.replace(f"{top}/", "") for line in found})
     if not mine:

@@ -1,14 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What ran and how it ended: reads what `meson test` logged (TAP inside JSON lines), counts single
+"""What ran and how it ended: reads the TAP that test programs print, counts single
 cases, not programs. A case that ran in several builds counts once: it passed if it passed in one
 and failed in none."""
-import json
-import pathlib
 import re
 
 LINES_SHOWN = 60
 SLOWEST_SHOWN = 10
-MESON_REMARKS = ("(test program exited", "TAP parsing error")
 _CASE = re.compile(r"^(not )?ok\b\s*\d*\s*(?:- )?(.*)$")
 _PLAN = re.compile(r"^1\.\.(\d+)\s*(?:#\s*skip\S*\s*(.*))?$", re.I)
 _FOUND = re.compile(r"^#> (.*)$", re.M)  # numbers worth a reader's time, of a test that passed
@@ -40,9 +37,9 @@ def cases_of(stdout):
 
 
 def last_line(text: str) -> str:
-    """The last line that a test printed itself: meson adds remarks of its own."""
+    """The last line that a test printed."""
     lines = [line.strip() for line in text.splitlines()]
-    own = [line for line in lines if line and not line.startswith(MESON_REMARKS)]
+    own = [line for line in lines if line]
     return own[-1] if own else "no output"
 
 
@@ -69,19 +66,14 @@ class Tally:
         shown, self.unshown = self.unshown, []
         return shown
 
-    def add_log(self, path, where):
-        """Add all that one `meson test` run logged; returns the outcomes as a list."""
-        outcomes = []
-        log = pathlib.Path(path)
-        lines = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        for run in map(json.loads, lines):
-            self.durations.append((run.get("duration", 0), run["name"].split(" / ")[-1], where))
-            self.found += [f"{run['name'].split(' / ')[-1]} [{where}]: {line}"
-                           for line in _FOUND.findall(run.get("stdout") or "")]
-            for case, outcome, text in self._cases_of_run(run):
-                self.add(run["name"].split(" / ")[-1], case, where, outcome, text)
-                outcomes.append(outcome)
-        return outcomes
+    def add_run(self, run, where):
+        """Add the cases of one test program; returns their outcomes as a list."""
+        self.durations.append((run.get("duration", 0), run["name"], where))
+        self.found += [f"{run['name']} [{where}]: {line}" for line in _FOUND.findall(run["stdout"])]
+        cases = self._cases_of_run(run)
+        for case, outcome, text in cases:
+            self.add(run["name"], case, where, outcome, text)
+        return [outcome for _, outcome, _ in cases]
 
     @staticmethod
     def _cases_of_run(run):
@@ -95,7 +87,7 @@ class Tally:
         whole = planned is not None and (planned == 0 or planned == len(cases))
         good = result in ("OK", "SKIP") and told and whole
         if not good and not any(outcome == "fail" for _, outcome, _ in cases):
-            text = f"meson says {result}, return code {run.get('returncode')}\n"
+            text = f"{result}, return code {run.get('returncode')}\n"
             text += stdout + (run.get("stderr") or "")
             cases.append(("runs to its end", "fail", text))
         elif run.get("stderr"):

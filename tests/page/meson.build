@@ -3,7 +3,7 @@
 if 'cli' in module_dep
   foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter',
                   'one_call']
-    test('page ' + page, find_program('test_' + page + '.py'), suite: 'long',
+    test('page ' + page, find_program('test_' + page + '.py'), suite: ['long', 'browser'],
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
@@ -11,23 +11,23 @@ if 'cli' in module_dep
   foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root',
                          'engine': 'long', 'network': 'root', 'people': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long'}
-    test('app ' + part, find_program('test_app_' + part + '.py'), suite: suite,
+    test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
   foreach part : ['server', 'team', 'disks', 'set', 'setup',
                   'film', 'health', 'people']
-    test('window ' + part, find_program('test_web_' + part + '.py'), suite: 'root',
+    test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root', 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
-  foreach name, suite : {'web_keepers': 'root', 'keeper_try': 'long'}
+  foreach name, suite : {'web_keepers': ['root', 'browser'], 'keeper_try': 'long'}
     test(name.replace('web_', 'window ').replace('_', ' '), find_program('test_' + name + '.py'),
       suite: suite, protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
-  test('app offload', find_program('test_app_offload.py'), suite: 'root', protocol: 'tap',
-    timeout: 2400, depends: safelight,
+  test('app offload', find_program('test_app_offload.py'), suite: ['root', 'browser'],
+    protocol: 'tap', timeout: 2400, depends: safelight,
     env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
 endif

@@ -20,7 +20,12 @@ test('release', find_program('test_release.sh'), args: [meson.project_source_roo
 test('source pins', find_program('test_source_pins.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 300)
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
-  suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false)
+  suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false, depends: safelight)
+with_tools = {'PYTHONPATH': meson.project_source_root() / 'tools'}
+test('runner', find_program('test_runner.py'),
+  suite: ['unit', 'main'], protocol: 'tap', timeout: 300, env: with_tools)
+test('selection', find_program('test_selection.py'), args: [meson.project_build_root()],
+  suite: ['unit', 'main'], protocol: 'tap', timeout: 300, env: with_tools)
 test('fields', find_program('test_fields.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap')
 test('terminal', find_program('test_terminal.py'), args: [meson.project_source_root()],

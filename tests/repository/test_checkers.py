@@ -4,7 +4,6 @@
 each. So does the count of cases: a silent, crashed or half-run program never counts as passed.
 Prints TAP. usage: test_checkers.py SOURCE-FOLDER
 """
-import json
 import pathlib
 import shutil
 import subprocess
@@ -100,7 +99,7 @@ FAULTS = [
     ("fuzz", "is not among", {"tests/a/fuzz_x.c": HEAD, "tests/a/corpus_x/one": "1"}),
 ]
 
-# (what `meson test` logged of one program, the outcomes that it must count for)
+# (how one program ended, the outcomes that it must count for)
 RUNS = [
     ("OK", 0, "1..2\nok 1 - a\nok 2 - b # SKIP no disk\n", ["pass", "skip"]),
     ("FAIL", 1, "1..2\nok 1 - a\n# why\nnot ok 2 - b\n", ["pass", "fail"]),
@@ -133,11 +132,8 @@ def faults(checker, files):
 
 def counted(result, status, stdout):
     """The outcomes that one logged program counts for."""
-    with tempfile.NamedTemporaryFile("w", suffix=".json") as log:
-        log.write(json.dumps({"name": "x / y", "result": result, "returncode": status,
-                              "stdout": stdout}) + "\n")
-        log.flush()
-        return Tally().add_log(log.name, "here")
+    return Tally().add_run({"name": "y", "result": result, "returncode": status, "stdout": stdout},
+                           "here")
 
 
 def main():
