@@ -1,44 +1,48 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Divides a long series of injected faults into interleaved parts, so that successive commits can
- * share it. With SL_SAMPLE_PARTS=5 and SL_SAMPLE_PART=2, a series tries its points 2, 7, 12 and so
- * on, counted from 0. Without these variables it tries every point.
+ * Sizes and strides for the short form of a test (check_short_form()). A series of injected faults
+ * has two strides, one for each form:
  *
- *     for (at = sample_first(1, stride); ...; at += sample_step(stride))
+ *     for (at = sample_first(1, SHORT_STRIDE); ...; at += sample_step(stride, SHORT_STRIDE))
+ *
+ * Calls repeat in patterns (open, write, sync, rename, for each keeper), so choose a prime as the
+ * short stride. The seed gives the offset: SHORT_STRIDE successive values of SL_SEED try every point.
  */
 #pragma once
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "check.h"
 
-static inline uint64_t sample_setting(const char *name, uint64_t otherwise)
-{
-    const char *text = getenv(name);
+#define SAMPLE_SEED 1000003u /* larger than any stride, so that each stride has its own offset */
 
-    return text == NULL ? otherwise : strtoull(text, NULL, 10);
+static inline unsigned sample_size(unsigned long_form, unsigned short_form)
+{
+    return check_short_form() ? short_form : long_form;
 }
 
-static inline uint64_t sample_parts(void)
+static inline unsigned sample_first(uint64_t first, unsigned short_stride)
 {
-    uint64_t parts = sample_setting("SL_SAMPLE_PARTS", 1);
+    static uint64_t seed;
 
-    if (parts == 0) /* the series would never end */
-        abort();
-    return parts;
+    if (!check_short_form())
+        return (unsigned)first;
+    if (seed == 0)
+        seed = check_seed(SAMPLE_SEED);
+    return (unsigned)(first + seed % short_stride);
 }
 
-static inline uint64_t sample_part(void)
+static inline unsigned sample_step(uint64_t stride, unsigned short_stride)
 {
-    return sample_setting("SL_SAMPLE_PART", 0) % sample_parts();
+    return sample_size((unsigned)stride, short_stride) * CHECK_SPARSE;
 }
 
-static inline uint64_t sample_first(uint64_t first, uint64_t stride)
+/* Whether the loop above, which left its counter at `end`, injected a fault in the short form. Its
+ * last round injects none, and with a wide stride that round alone passes any small bound on `end`.
+ * Always true in the long form. */
+static inline bool sample_injected(uint64_t end, uint64_t first, unsigned short_stride)
 {
-    return first + sample_part() * stride;
-}
-
-static inline uint64_t sample_step(uint64_t stride)
-{
-    return stride * sample_parts() * CHECK_SPARSE;
+    return !check_short_form() ||
+           end > sample_first(first, short_stride) + sample_step(1, short_stride);
 }

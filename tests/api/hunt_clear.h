@@ -14,7 +14,7 @@
 #include "fake/machine.h"
 #include "fake/world.h"
 
-#define HUNT_CLEARS (100u / CHECK_SPARSE)
+#define HUNT_CLEARS (check_short_form() ? 5u : 100u / CHECK_SPARSE)
 
 static struct {
     struct disk *card, *mounts;        /* mounts: holds the kernel's list of them */

@@ -8,6 +8,8 @@
 #include <stdint.h>
 #include <stdlib.h>
 
+#include "check.h"
+
 enum what {
     FAILS,   /* a call fails */
     SHORT,   /* a read or write does one byte only */
@@ -44,4 +46,16 @@ static inline uint64_t hunt_number(const char *name, uint64_t otherwise)
     const char *text = getenv(name);
 
     return text != NULL ? strtoull(text, NULL, 10) : otherwise;
+}
+
+/* FIRST counts from SL_SEED, so that another seed gives other worlds where meson sets FIRST too. */
+static inline uint64_t hunt_first_seed(void)
+{
+    return check_seed(1) - 1 + hunt_number("FIRST", 1);
+}
+
+/* The number of worlds. The variable `name` changes it only in the long form. */
+static inline uint64_t hunt_runs(const char *name, uint64_t long_form, uint64_t short_form)
+{
+    return check_short_form() ? short_form : hunt_number(name, long_form);
 }

@@ -12,13 +12,13 @@
 
 static void safe__is_not_said_on_windows_and_is_true_when_linux_continues(void)
 {
-    const uint64_t one = hunt_number("SEED", 0), first = one > 0 ? one : hunt_number("FIRST", 1);
-    const uint64_t runs = one > 0 ? 1 : hunt_number("WINDOWS_RUNS", WINDOWS_RUNS) / sample_parts();
+    const uint64_t one = hunt_number("SEED", 0), first = one > 0 ? one : hunt_first_seed();
+    const uint64_t runs = one > 0 ? 1 : hunt_runs("WINDOWS_RUNS", WINDOWS_RUNS, 3);
     uint64_t safe = 0;
 
     hunt_clear.wanted = false;
     for (uint64_t i = 0; i < runs && check_failures == 0; i++) {
-        begin_world(&h, first + i * sample_parts() + sample_part());
+        begin_world(&h, first + i);
         h.revoked_at = NEVER;
         windows_boot(&h.m, true);
         windows = (struct windows){ .scanner_at = (unsigned)draw(&h, 200) };
@@ -33,5 +33,5 @@ static void safe__is_not_said_on_windows_and_is_true_when_linux_continues(void)
     }
     printf("# last seed %ju; safe on Linux %ju of %ju\n", (uintmax_t)h.seed, (uintmax_t)safe,
            (uintmax_t)runs);
-    CHECK(safe >= runs / 10);
+    CHECK(safe >= (one == 0 && check_short_form() ? 1 : runs / 10));
 }

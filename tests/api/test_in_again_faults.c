@@ -19,6 +19,7 @@ struct trouble {
     enum fault_how how;
     int why;
     uint64_t first;
+    unsigned short_stride;
 };
 
 struct tally {
@@ -62,7 +63,7 @@ static void fail_everywhere(const struct trouble *t)
     struct tally tally = { 0 };
     struct world w;
     struct sl_verdict v;
-    uint64_t at = sample_first(t->first, EVERY);
+    uint64_t at = sample_first(t->first, t->short_stride);
 
     world_new(&w, 3, 2);
     w.home = "abroad";
@@ -70,7 +71,7 @@ static void fail_everywhere(const struct trouble *t)
     world_file(&w, "card/b", 2, 3);
     again_offload(&w, "A001", &v);
     world_freeze(&w);
-    for (bool came = true; came && check_failures == 0; at += sample_step(EVERY)) {
+    for (bool came = true; came && check_failures == 0; at += sample_step(EVERY, t->short_stride)) {
         came = in_trouble(&w, t, at, &tally);
         if (check_failures != 0)
             printf("# that was with %s at call %ju; %d %s\n# %s\n", t->what, (uintmax_t)at,
@@ -78,7 +79,8 @@ static void fail_everywhere(const struct trouble *t)
     }
     printf("# %s: about %ju such calls; safe at once %u times, %u referred and %u sent all\n",
            t->what, (uintmax_t)at, tally.safe, tally.referred, tally.sent);
-    CHECK(at > t->first + EVERY && at < CALLS_MAX);
+    CHECK(at > t->first + EVERY && at < CALLS_MAX &&
+          sample_injected(at, t->first, t->short_stride));
     world_end(&w);
 }
 
@@ -86,13 +88,13 @@ static void offload__of_a_known_card_survives_an_error_at_any_call(void)
 {
     uint64_t all = FAULT_ALL & ~FAULT_BIT(CALL_RANDOM) & ~FAULT_BIT(CALL_FORGET);
 
-    fail_everywhere(&(struct trouble){ "input/output error", all, FAULT_ERRNO, EIO, 2 });
+    fail_everywhere(&(struct trouble){ "input/output error", all, FAULT_ERRNO, EIO, 2, 149 });
 }
 
 static void offload__of_a_known_card_survives_short_reads(void)
 {
     fail_everywhere(
-        &(struct trouble){ "one byte only", FAULT_BIT(CALL_PREADV), FAULT_SHORT, EIO, 1 });
+        &(struct trouble){ "one byte only", FAULT_BIT(CALL_PREADV), FAULT_SHORT, EIO, 1, 23 });
 }
 
 int main(void)

@@ -40,6 +40,7 @@ struct trouble {
     enum fault_how how;
     int why;
     uint64_t first, stride;
+    unsigned short_stride;
 };
 
 /* One run with trouble at call `at`; false when the journey has no such call. */
@@ -63,14 +64,15 @@ static bool in_trouble(struct world *w, const struct trouble *t, uint64_t at)
 static void fail_everywhere(const struct trouble *t)
 {
     struct world w;
-    uint64_t at = sample_first(t->first, t->stride);
+    uint64_t at = sample_first(t->first, t->short_stride);
 
     world_new(&w, 3, 2);
     world_file(&w, "card/CLIP/a.bin", 1, 70000);
     world_file(&w, "card/b", 2, 3);
     world_folder(&w, "card/nothing");
     world_freeze(&w);
-    for (bool came = true; came && check_failures == 0; at += sample_step(t->stride)) {
+    for (bool came = true; came && check_failures == 0;
+         at += sample_step(t->stride, t->short_stride)) {
         came = in_trouble(&w, t, at);
         if (check_failures != 0)
             printf("# that was with %s at call %ju; %d %s\n# %s\n", t->what, (uintmax_t)at,
@@ -78,18 +80,19 @@ static void fail_everywhere(const struct trouble *t)
     }
     printf("# %s: the journey has about %ju such calls\n", t->what, (uintmax_t)at);
     CHECK(at > t->first + t->stride * CHECK_SPARSE && at < CALLS_MAX);
+    CHECK(sample_injected(at, t->first, t->short_stride));
     world_end(&w);
 }
 
 static void offload__survives_a_full_disk_at_any_call(void)
 {
-    fail_everywhere(&(struct trouble){ "no space", FAULT_WRITES, FAULT_ERRNO, ENOSPC, 1, 1 });
+    fail_everywhere(&(struct trouble){ "no space", FAULT_WRITES, FAULT_ERRNO, ENOSPC, 1, 1, 53 });
 }
 
 static void offload__survives_a_disk_that_stays_full(void)
 {
     fail_everywhere(&(struct trouble){ "no space ever", FAULT_WRITES & ~FAULT_BIT(CALL_OPEN),
-                                       FAULT_EVER, ENOSPC, 1, 5 });
+                                       FAULT_EVER, ENOSPC, 1, 5, 37 });
 }
 
 static void offload__survives_an_error_at_any_call(void)
@@ -97,14 +100,14 @@ static void offload__survives_an_error_at_any_call(void)
     /* Without random bytes a process ends; what a failed forget() leaves is in test_in_verdict. */
     uint64_t all = FAULT_ALL & ~FAULT_BIT(CALL_RANDOM) & ~FAULT_BIT(CALL_FORGET);
 
-    fail_everywhere(&(struct trouble){ "input/output error", all, FAULT_ERRNO, EIO, 2, 5 });
+    fail_everywhere(&(struct trouble){ "input/output error", all, FAULT_ERRNO, EIO, 2, 5, 151 });
 }
 
 static void offload__survives_short_reads_and_writes(void)
 {
     fail_everywhere(&(struct trouble){ "one byte only",
                                        FAULT_BIT(CALL_PWRITEV) | FAULT_BIT(CALL_PREADV),
-                                       FAULT_SHORT, EIO, 1, 2 });
+                                       FAULT_SHORT, EIO, 1, 2, 29 });
 }
 
 int main(void)

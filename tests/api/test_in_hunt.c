@@ -27,6 +27,7 @@
 #include "sample.h"
 
 #define RUNS_MAX    2000u
+#define RUNS_SHORT  12u
 #define KEEPERS     4u
 #define CARD        KEEPERS /* places of the other disks, behind the keepers' */
 #define HOME        (KEEPERS + 1)
@@ -600,7 +601,8 @@ static void production__is_founded_once(void)
  * more whether something does. */
 static void safe__is_not_said_by_a_home_that_went_away(void)
 {
-    for (uint64_t at = 3; at < 500 && check_failures == 0; at += 6 * CHECK_SPARSE) {
+    for (uint64_t at = sample_first(3, 71); at < 500 && check_failures == 0;
+         at += sample_step(6, 71)) {
         begin_world(&h, 4); /* one of two keepers */
         h.shape = &shapes[0];
         for (unsigned i = 0; i < DISKS; i++)
@@ -624,11 +626,11 @@ static void safe__is_not_said_by_a_home_that_went_away(void)
 
 static void safe__is_never_said_wrongly(void)
 {
-    uint64_t one = hunt_number("SEED", 0), first = hunt_number("FIRST", 1),
-             runs = one > 0 ? 1 : hunt_number("RUNS", CHECK_SPARSE > 1 ? RUNS_MAX / 2 : RUNS_MAX);
+    uint64_t one = hunt_number("SEED", 0), first = hunt_first_seed(),
+             runs = one > 0 ? 1 : hunt_runs("RUNS", RUNS_MAX / CHECK_SPARSE, RUNS_SHORT);
     uint64_t safe = 0, abroad = 0, revoked = 0, wrong = 0, lives = 0;
     uint64_t on_card = 0, vain = 0, hoped = 0, daemons = 0, safe_there = 0, lost = 0, opened = 0;
-    bool few = one > 0 || sample_parts() > 1; /* too few worlds to expect each kind among them */
+    bool few = one > 0 || check_short_form(); /* too few worlds to expect each kind among them */
     uint64_t tried = 0;
 
     h.loud = one > 0;
@@ -636,8 +638,6 @@ static void safe__is_never_said_wrongly(void)
          i++) {
         int before = check_failures;
         bool clears = i >= runs + ONCE_WRONG_COUNT;
-        if (one == 0 && (i < runs || clears) && i % sample_parts() != sample_part())
-            continue;
         hunt_clear.wanted = clears || hunt_number("CLEARS", 0) > 0;
         begin_world(&h, one > 0 ? one : i >= runs && !clears ? ONCE_WRONG[i - runs] : first + i);
         bool said = lives_until_safe(&h);
@@ -674,7 +674,7 @@ static void safe__is_never_said_wrongly(void)
            (uintmax_t)lost, (uintmax_t)opened);
     CHECK_EQ(wrong, 0);
     CHECK(few || (lost * 10 >= safe && opened > 0));
-    CHECK(one > 0 || safe * 10 >= hoped * 3);
+    CHECK(one > 0 || (few ? safe > 0 && hunt_clear.taken > 0 : safe * 10 >= hoped * 3));
     CHECK(few || abroad * 100 >= runs); /* some 20 of 1,000, by chance */
     CHECK(few || revoked * 20 >= runs);
     CHECK(few || safe_there * 2 >= daemons);

@@ -81,14 +81,15 @@ static void goes_on(struct world *w)
 }
 
 /* Every `stride`-th change; ends where the journey does. */
-static void die_everywhere(struct world *w, uint64_t stride, uint64_t jump_ns)
+static void die_everywhere(struct world *w, uint64_t stride, unsigned short_stride,
+                           uint64_t jump_ns)
 {
-    uint64_t at = sample_first(1, stride);
+    uint64_t at = sample_first(1, short_stride);
     int before = check_failures;
 
     world_freeze(w);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && at < STEPS_MAX;
-         at += sample_step(stride)) {
+         at += sample_step(stride, short_stride)) {
         struct attempt a = { w, at, jump_ns };
         world_thaw(w);
         ended = world_apart(dying, &a);
@@ -102,7 +103,7 @@ static void die_everywhere(struct world *w, uint64_t stride, uint64_t jump_ns)
         }
     }
     printf("# the journey has about %ju such calls\n", (uintmax_t)at);
-    CHECK(at > 50 && at < STEPS_MAX);
+    CHECK(at > 50 && at < STEPS_MAX && sample_injected(at, 1, short_stride));
 }
 
 static void offload__killed_before_any_change_goes_on(void)
@@ -113,7 +114,7 @@ static void offload__killed_before_any_change_goes_on(void)
     world_file(&w, "card/CLIP/a.bin", 1, 70000);
     world_file(&w, "card/b", 2, 3);
     world_folder(&w, "card/nothing");
-    die_everywhere(&w, 1, 0);
+    die_everywhere(&w, 1, 11, 0);
     world_end(&w);
 }
 
@@ -125,7 +126,7 @@ static void offload__killed_between_parts_goes_on(void)
     world_new(&w, 3, 2);
     world_file(&w, "card/CLIP/a.bin", 1, 20000000);
     world_file(&w, "card/CLIP/b.bin", 2, 5000);
-    die_everywhere(&w, CUTS_EVERY, UINT64_C(61000000000));
+    die_everywhere(&w, CUTS_EVERY, 61, UINT64_C(61000000000));
     world_end(&w);
 }
 

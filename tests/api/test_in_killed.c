@@ -9,6 +9,8 @@
 #include "fake/world.h"
 #include "sample.h"
 
+#define SHORT_STRIDE 127u
+
 #define POINTS  1000u
 #define HELPERS 2u /* each with a world of its own */
 #define KEEPERS 2u
@@ -66,8 +68,9 @@ static void kill_at_points(uint64_t first, uint64_t points)
     world_file(&w, "card/CLIP/b.bin", 2, 5000);
     world_freeze(&w);
     CHECK_EQ(offload_and_kill(&w, 0, &all), 7); /* done; a disk in memory is never safe */
-    for (uint64_t i = sample_first(first, HELPERS); i < points && check_failures == 0;
-         i += sample_step(HELPERS), tried++) {
+    for (uint64_t i = sample_first(first * sample_size(1, SHORT_STRIDE), SHORT_STRIDE);
+         i < points && check_failures == 0;
+         i += sample_step(HELPERS, HELPERS * SHORT_STRIDE), tried++) {
         world_thaw(&w);
         int how = offload_and_kill(&w, 1 + i * all / points, &calls);
         CHECK(how == 256 + SIGKILL || how == 7); /* threads: now and then it needs a few less */
@@ -79,7 +82,8 @@ static void kill_at_points(uint64_t first, uint64_t points)
     }
     printf("#> a run has %ju such calls; killed at %ju points\n", (uintmax_t)all,
            (uintmax_t)killed);
-    CHECK(killed * 5 >= tried * 4); /* under load a run needs fewer calls */
+    /* Under load a run needs fewer calls, and may end before the last point. */
+    CHECK(check_short_form() ? killed > 0 && killed + 1 >= tried : killed * 5 >= tried * 4);
     world_end(&w);
 }
 

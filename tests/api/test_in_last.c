@@ -7,6 +7,8 @@
 #include "fake/world.h"
 #include "sample.h"
 
+#define SHORT_STRIDE 7u
+
 static struct world w;
 static unsigned safe_cards;
 static struct sl *to_stop; /* after the first verdict; or NULL */
@@ -109,7 +111,8 @@ static void offload__killed_at_any_change_of_state_sends_nothing_twice(void)
 
     begin();
     world_freeze(&w);
-    for (dies_at = sample_first(1, 1); check_failures == before; dies_at += sample_step(1)) {
+    for (dies_at = sample_first(1, SHORT_STRIDE); check_failures == before;
+         dies_at += sample_step(1, SHORT_STRIDE)) {
         world_thaw(&w);
         int ended = world_apart(dying, NULL);
         if (ended != WORLD_KILLED) {

@@ -8,8 +8,9 @@
  *     FIRST=101 RUNS=5000 test_api_in_unplug_hunt     other seeds, and more of them
  */
 #include "api/unplug_desk.h"
+#include "sample.h"
 
-#define RUNS  100u
+#define RUNS  sample_size(100, 8)
 #define LIVES 4u
 
 static uint64_t seed, drawn, trouble_at;
@@ -160,7 +161,8 @@ static uint64_t from_environment(const char *name, uint64_t otherwise)
 /* PAGE-1, PAGE-5, PAGE-6, PAGE-7, PAGE-11 */
 static void safe__is_never_said_wrongly(void)
 {
-    const uint64_t first = from_environment("FIRST", 1), runs = from_environment("RUNS", RUNS);
+    const uint64_t first = from_environment("FIRST", check_seed(1)),
+                   runs = from_environment("RUNS", RUNS);
     uint64_t safe = 0, with_damage = 0;
 
     for (seed = first; seed < first + runs && check_failures == 0; seed++) {

@@ -12,6 +12,8 @@
 #include "quorum/later_locker.h"
 #include "sample.h"
 
+#define SHORT_STRIDE 13u
+
 #define FALSE_LOCKERS 200u
 
 static sl_rc new_locker(struct world *w, const struct sl_os *os, const char *who, const char *name,
@@ -103,11 +105,11 @@ static void one_locker_with_its_key(struct crew *c, const char *who)
 
 static void killed_everywhere(struct crew *c, const char *who)
 {
-    struct attempt a = { c, who, sample_first(1, 1) };
+    struct attempt a = { c, who, sample_first(1, SHORT_STRIDE) };
 
     crew_freeze(c);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
-         a.at += sample_step(1)) {
+         a.at += sample_step(1, SHORT_STRIDE)) {
         crew_thaw(c);
         ended = world_apart(dying, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);
@@ -115,7 +117,7 @@ static void killed_everywhere(struct crew *c, const char *who)
         one_locker_with_its_key(c, who);
     }
     printf("# killed at %ju writes\n", (uintmax_t)a.at);
-    CHECK(a.at > 20);
+    CHECK(a.at > 20 && sample_injected(a.at, 1, SHORT_STRIDE));
     crew_unfreeze(c);
     crew_end(c);
 }

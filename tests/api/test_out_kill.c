@@ -84,12 +84,12 @@ static void run_doomed(void *who)
 }
 
 /* Kill at every `step`-th of the chosen calls, until the journey has fewer. */
-static void kill_everywhere(uint64_t chosen, uint64_t step, uint64_t least)
+static void kill_everywhere(uint64_t chosen, uint64_t step, unsigned short_stride, uint64_t least)
 {
     struct world w = scene();
-    uint64_t at = sample_first(1, step);
+    uint64_t at = sample_first(1, short_stride);
 
-    for (;; at += sample_step(step)) {
+    for (;; at += sample_step(step, short_stride)) {
         struct doomed d = { &w, chosen, at };
         w.threads = at % 3 == 0;
         int end = world_apart(run_doomed, &d);
@@ -102,7 +102,7 @@ static void kill_everywhere(uint64_t chosen, uint64_t step, uint64_t least)
             continue;
         complete(&w, "a kill", at);
     }
-    CHECK(at > least); /* it really went through them */
+    CHECK(at > least && at > sample_first(1, short_stride)); /* it really went through them */
     printf("# %ju calls\n", (uintmax_t)at);
     out_end(&w);
 }
@@ -111,12 +111,12 @@ static void restore__goes_on_after_a_kill_at_every_write(void)
 {
     kill_everywhere(FAULT_BIT(CALL_PWRITEV) | FAULT_BIT(CALL_MKDIRAT) | FAULT_BIT(CALL_RENAMEAT) |
                         FAULT_BIT(CALL_UNLINKAT) | FAULT_BIT(CALL_RANDOM) | FAULT_BIT(CALL_LOCK),
-                    1, 15);
+                    1, 7, 15);
 }
 
 static void restore__goes_on_after_a_kill_at_any_call(void)
 {
-    kill_everywhere(0, 5, 100);
+    kill_everywhere(0, 5, 101, 100);
 }
 
 /* ---- the power goes ---- */
@@ -242,9 +242,9 @@ static void restore__has_the_disk_begin_on_a_large_file_piece_by_piece(void)
 static void restore__leaves_no_short_file_under_a_right_name_when_the_power_goes(void)
 {
     struct world w = scene();
-    uint64_t at = 1, named = 0;
+    uint64_t at = sample_first(1, 3), named = 0;
 
-    for (;; at += CHECK_SPARSE) {
+    for (;; at += sample_step(1, 3)) {
         struct doomed d = { &w, 0, at };
         ino_t there[4];
         w.threads = at % 3 == 0;
@@ -269,13 +269,14 @@ static void restore__leaves_no_short_file_under_a_right_name_when_the_power_goes
 
 /* Every call that touches the destination fails once, one after the other: the run says so or does
  * without, never writes anything wrong, and the next one completes it. */
-static void fail_everywhere(uint64_t chosen, enum fault_how how, int why, uint64_t least)
+static void fail_everywhere(uint64_t chosen, enum fault_how how, int why, uint64_t least,
+                            unsigned short_stride)
 {
     struct world w = scene();
     static struct world_os os;
-    uint64_t at = sample_first(1, 1);
+    uint64_t at = sample_first(1, short_stride);
 
-    for (;; at += sample_step(1)) {
+    for (;; at += sample_step(1, short_stride)) {
         (void)world_os_trouble(&os, chosen, how, at, why);
         sl_rc rc = world_restore(&w, &os.fault.os, "camera/A001", "back", NULL);
         bool hit = os_fault_hit(&os.fault);
@@ -288,36 +289,36 @@ static void fail_everywhere(uint64_t chosen, enum fault_how how, int why, uint64
         if (check_failures > 0)
             break;
     }
-    CHECK(at > least);
+    CHECK(at > least && at > sample_first(1, short_stride));
     printf("# %ju calls\n", (uintmax_t)at);
     out_end(&w);
 }
 
 static void restore__survives_every_write_that_fails(void)
 {
-    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, ENOSPC, 3);
-    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_EVER, ENOSPC, 3);
-    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_SHORT, 0, 3);
-    fail_everywhere(FAULT_BIT(CALL_SYNCFS), FAULT_ERRNO, EIO, 1);
+    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, ENOSPC, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_EVER, ENOSPC, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_PWRITEV), FAULT_SHORT, 0, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_SYNCFS), FAULT_ERRNO, EIO, 1, 1);
 }
 
 static void restore__survives_every_name_that_fails(void)
 {
-    fail_everywhere(FAULT_BIT(CALL_MKDIRAT), FAULT_ERRNO, ENOSPC, 3);
-    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_ERRNO, EIO, 3);
-    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_ERRNO, EINVAL, 3); /* no RENAME_NOREPLACE */
-    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_EVER, EINVAL, 3);
-    fail_everywhere(FAULT_BIT(CALL_UNLINKAT), FAULT_ERRNO, EIO, 0);
-    fail_everywhere(FAULT_BIT(CALL_FCHMOD) | FAULT_BIT(CALL_FUTIMENS), FAULT_ERRNO, EPERM, 7);
+    fail_everywhere(FAULT_BIT(CALL_MKDIRAT), FAULT_ERRNO, ENOSPC, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_ERRNO, EIO, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_ERRNO, EINVAL, 3, 5); /* no RENAME_NOREPLACE */
+    fail_everywhere(FAULT_BIT(CALL_RENAMEAT), FAULT_EVER, EINVAL, 3, 5);
+    fail_everywhere(FAULT_BIT(CALL_UNLINKAT), FAULT_ERRNO, EIO, 0, 1);
+    fail_everywhere(FAULT_BIT(CALL_FCHMOD) | FAULT_BIT(CALL_FUTIMENS), FAULT_ERRNO, EPERM, 7, 7);
 }
 
 static void restore__survives_every_open_and_read_that_fails(void)
 {
-    fail_everywhere(FAULT_BIT(CALL_OPEN), FAULT_ERRNO, EIO, 20);
-    fail_everywhere(FAULT_BIT(CALL_PREADV), FAULT_ERRNO, EIO, 5);
-    fail_everywhere(FAULT_BIT(CALL_FSTAT) | FAULT_BIT(CALL_FSTATAT), FAULT_ERRNO, EIO, 5);
+    fail_everywhere(FAULT_BIT(CALL_OPEN), FAULT_ERRNO, EIO, 20, 37);
+    fail_everywhere(FAULT_BIT(CALL_PREADV), FAULT_ERRNO, EIO, 5, 11);
+    fail_everywhere(FAULT_BIT(CALL_FSTAT) | FAULT_BIT(CALL_FSTATAT), FAULT_ERRNO, EIO, 5, 37);
     fail_everywhere(FAULT_BIT(CALL_LIST) | FAULT_BIT(CALL_LOCK) | FAULT_BIT(CALL_SPACE),
-                    FAULT_ERRNO, EIO, 3);
+                    FAULT_ERRNO, EIO, 3, 11);
 }
 
 int main(void)

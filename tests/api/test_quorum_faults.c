@@ -10,7 +10,7 @@
 #include "home/keys.h"
 #include "sample.h"
 
-#define CALLS_MAX 3000u
+#define CALLS_MAX sample_size(3000, 4500) /* a series ends up to two strides past its last call */
 
 struct journey {
     void (*begin)(struct crew *c); /* to the state in which it is run */
@@ -68,13 +68,20 @@ static void show(const struct crew *c, const char *what, uint64_t at)
                c->w.err.text, c->w.heard);
 }
 
+/* Has no factor 2 or 3, the usual periods of the calls. */
+static unsigned short_stride(const struct journey *j, bool only_writes)
+{
+    return (unsigned)j->stride / (only_writes ? 3 : 1) * 12 + 1;
+}
+
 static void fails_everywhere(struct crew *c, const struct journey *j, enum fault_how how)
 {
     uint64_t most = FAULT_ALL & ~FAULT_BIT(CALL_RANDOM) &
                     ~FAULT_BIT(CALL_FORGET); /* the two kinds of trouble meet different calls */
-    uint64_t at = sample_first(how == FAULT_EVER ? 2 : 1, j->stride);
+    const unsigned first = how == FAULT_EVER ? 2 : 1, wide = short_stride(j, how == FAULT_EVER);
+    uint64_t at = sample_first(first, wide);
 
-    for (bool came = true; came && check_failures == 0; at += sample_step(j->stride)) {
+    for (bool came = true; came && check_failures == 0; at += sample_step(j->stride, wide)) {
         static struct world_os os;
         crew_thaw(c);
         sl_rc rc = j->run(c, world_os_trouble(&os, how == FAULT_EVER ? FAULT_WRITES : most, how, at,
@@ -87,7 +94,7 @@ static void fails_everywhere(struct crew *c, const struct journey *j, enum fault
         show(c, "an error, and then", at);
     }
     printf("# about %ju calls fail\n", (uintmax_t)at);
-    CHECK(at > j->stride * CHECK_SPARSE + 1 && at < CALLS_MAX);
+    CHECK(at > j->stride * CHECK_SPARSE + 1 && at < CALLS_MAX && sample_injected(at, first, wide));
 }
 
 struct attempt {
@@ -108,10 +115,11 @@ static void dying(void *who)
 
 static void dies_everywhere(struct crew *c, const struct journey *j)
 {
-    uint64_t at = sample_first(3, j->stride);
+    const unsigned first = 3, wide = short_stride(j, false);
+    uint64_t at = sample_first(first, wide);
 
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
-         at += sample_step(j->stride)) {
+         at += sample_step(j->stride, wide)) {
         struct attempt a = { c, j, at };
         crew_thaw(c);
         ended = world_apart(dying, &a);
@@ -121,7 +129,7 @@ static void dies_everywhere(struct crew *c, const struct journey *j)
             j->again(c, false);
         show(c, "a kill", at);
     }
-    CHECK(at > j->stride * CHECK_SPARSE + 1 && at < CALLS_MAX);
+    CHECK(at > j->stride * CHECK_SPARSE + 1 && at < CALLS_MAX && sample_injected(at, first, wide));
 }
 
 static void in_trouble(const struct journey *j)

@@ -6,6 +6,8 @@
 #include "api/seized.h"
 #include "sample.h"
 
+#define SHORT_STRIDE 7u
+
 struct attempt {
     struct crew *c;
     uint64_t at;
@@ -27,12 +29,12 @@ static void seized__killed_at_any_write_creates_one_locker(void)
 {
     SL_AUTO_CLEAR(seized_done) done = { 0 };
     struct crew c;
-    struct attempt a = { &c, sample_first(1, 1) };
+    struct attempt a = { &c, sample_first(1, SHORT_STRIDE) };
 
     crew_whole(&c, 1, 1);
     crew_freeze(&c);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
-         a.at += sample_step(1)) {
+         a.at += sample_step(1, SHORT_STRIDE)) {
         crew_thaw(&c);
         ended = world_apart(die_in_seized, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);
@@ -44,7 +46,7 @@ static void seized__killed_at_any_write_creates_one_locker(void)
             CHECK_EQ(crew_later_lockers(&c), 1);
     }
     printf("# stopped before write %ju: %s\n", (uintmax_t)a.at, c.w.err.text);
-    CHECK(a.at > 20);
+    CHECK(a.at > 20 && sample_injected(a.at, 1, SHORT_STRIDE));
     crew_unfreeze(&c);
     crew_end(&c);
 }

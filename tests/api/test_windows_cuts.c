@@ -62,21 +62,21 @@ static bool restore_with_fault(bool scanner, unsigned at)
     return struck;
 }
 
-static void at_each_step(bool (*run)(bool scanner, unsigned at))
+static void at_each_step(bool (*run)(bool scanner, unsigned at), unsigned short_stride)
 {
     for (unsigned scanner = 0; scanner < 2; scanner++) {
-        unsigned at = 1 + (unsigned)sample_part();
+        unsigned at = sample_first(1, short_stride);
         while (run(scanner == 1, at) && check_failures == 0)
-            at += (unsigned)sample_parts();
+            at += sample_size(1, short_stride);
         printf("# %s: last step %u %s\n", scanner == 1 ? "scanner" : "power", at, desk.w.err.text);
-        CHECK(at > 10);
+        CHECK(at > 10 && at > sample_first(1, short_stride));
     }
     CHECK_EQ(windows.self_blocked, 0);
 }
 
 static void offload__survives_a_fault_at_each_step(void)
 {
-    at_each_step(offload_with_fault);
+    at_each_step(offload_with_fault, 29);
 }
 
 static void restore__survives_a_fault_at_each_step(void)
@@ -84,7 +84,7 @@ static void restore__survives_a_fault_at_each_step(void)
     desk_reset();
     CHECK_EQ(world_offload(&desk.w, &desk.m.os, "A001", &desk.v), SL_E_UNSAFE);
     (void)restart(); /* no disk was ejected, so only the flushes have saved this roll */
-    at_each_step(restore_with_fault);
+    at_each_step(restore_with_fault, 7);
 }
 
 int main(void)

@@ -9,6 +9,8 @@
 #include "journal/said.h"
 #include "sample.h"
 
+#define SHORT_STRIDE 5u
+
 #define PARTS 9u
 
 struct scene {
@@ -121,8 +123,8 @@ static void parts__that_cannot_be_read_back_accuse_nobody(void)
     scene_new(&s);
     SL_AUTO_FREE(journal) *held = pen_read(&s.c.pen, true);
     for (unsigned thorough = 0; thorough < 2; thorough++) {
-        unsigned failed = 0, at = (unsigned)sample_first(1, 1);
-        for (bool hit = true; hit; at += (unsigned)sample_step(1)) {
+        unsigned failed = 0, at = sample_first(1, SHORT_STRIDE);
+        for (bool hit = true; hit; at += sample_step(1, SHORT_STRIDE)) {
             SL_AUTO_FREE(journal) *j = NULL;
             disk.fails_at = at;
             sl_rc rc = look(&s, thorough, &j);
@@ -134,7 +136,7 @@ static void parts__that_cannot_be_read_back_accuse_nobody(void)
                 says_the_same(j, held);
             failed += rc == SL_OK ? 0 : 1;
         }
-        CHECK(failed * sample_step(1) > PARTS);
+        CHECK(failed * sample_step(1, SHORT_STRIDE) > PARTS);
     }
     scene_end(&s);
 }
@@ -142,10 +144,10 @@ static void parts__that_cannot_be_read_back_accuse_nobody(void)
 static void anew__accuses_nobody_where_parts_cannot_be_read_back(void)
 {
     struct scene s;
-    unsigned at = (unsigned)sample_first(1, 1);
+    unsigned at = sample_first(1, SHORT_STRIDE);
 
     scene_new(&s);
-    for (bool hit = true, same = false; hit; at += (unsigned)sample_step(1)) {
+    for (bool hit = true, same = false; hit; at += sample_step(1, SHORT_STRIDE)) {
         SL_AUTO_FREE(journal) *j = NULL;
         disk.fails_at = 0;
         CHECK_EQ(look(&s, false, &j), SL_OK);
@@ -261,8 +263,7 @@ static void lists__put_aside_accuse_the_same_or_fail(void)
     CHECK(held->keepers[0].lied == 1 && held->keepers[1].lacks == 1);
     for (unsigned way = 0; way < 3; way++) {
         bool hit = true;
-        for (disk.fails_at = (unsigned)sample_first(1, 7); hit;
-             disk.fails_at += (unsigned)sample_step(7)) {
+        for (disk.fails_at = sample_first(1, 37); hit; disk.fails_at += sample_step(7, 37)) {
             SL_AUTO_FREE(journal) *j = NULL;
             sl_rc rc = look_by(&s, way, &j);
             hit = disk.reads >= disk.fails_at;
