@@ -9,6 +9,9 @@
 #include "fake/os_fault.h"
 #include "fake/quorum_vault.h"
 #include "home/passphrase.h"
+#include "sample.h"
+
+#define SHORT_STRIDE 17u
 
 #define SHARE_BYTES 88u
 
@@ -419,7 +422,7 @@ static void change_killed(const char *name, bool from_none)
     SL_AUTO_FREE(secret) *words = secret_of("one");
     const struct sl_secret *old = from_none ? NULL : words, *new = from_none ? words : NULL;
     unsigned files = 0;
-    uint64_t at = 1, stride = 7 * CHECK_SPARSE;
+    uint64_t at = sample_first(1, SHORT_STRIDE), stride = sample_step(7, SHORT_STRIDE);
 
     for (bool came = true; came && check_failures == 0; at += stride) {
         struct os_fault f;
@@ -443,7 +446,7 @@ static void change_killed(const char *name, bool from_none)
             printf("# that was with the kill at write %ju: %s\n", (uintmax_t)at, err.text);
         sl_vault_free(l.vault);
     }
-    CHECK(at > stride + 1);
+    CHECK(at > stride + 1 && sample_injected(at, 1, SHORT_STRIDE));
 }
 
 static void passphrase__given_to_a_home_and_killed_is_given_by_the_next_run(void)

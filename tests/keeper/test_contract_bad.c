@@ -187,6 +187,17 @@ static void try_proof(const struct bad *b, enum kind kind)
     }
 }
 
+/* The short form tries only the promise that a server breaks, and of an honest server those that
+ * the others break. */
+static bool is_tried(const struct bad *b, const char *promise)
+{
+    if (!check_short_form())
+        return true;
+    if (b->breaks != NULL)
+        return same(promise, b->breaks);
+    return same(promise, FIRST) || same(promise, LISTS) || same(promise, PROVES);
+}
+
 static void try_bad(const struct bad *b, enum kind kind, size_t number)
 {
     char name[128];
@@ -203,6 +214,8 @@ static void try_bad(const struct bad *b, enum kind kind, size_t number)
     }
     behave(kind, b->how);
     for (size_t p = 0; p < PROMISE_COUNT && broken == NULL; p++) {
+        if (!is_tried(b, PROMISES[p].name))
+            continue;
         broken = try_promise(&PROMISES[p], world_of(kind, same(b->how, "stalls")));
         at = broken != NULL ? PROMISES[p].name : NULL;
     }

@@ -24,7 +24,8 @@ static const struct served SERVERS[] = {
     { "s3 on Ceph", "ceph", NULL, "url", false },
     { "s3 on Ceph with TLS", "ceph", "tls", "url", false },
 };
-#define SERVERS_COUNT (sizeof SERVERS / sizeof *SERVERS)
+#define SERVERS_SHORT 3u /* the first ones: our daemon, sshd and Apache */
+#define SERVERS_COUNT (check_short_form() ? SERVERS_SHORT : sizeof SERVERS / sizeof *SERVERS)
 
 /* ---- all promises of one server ---- */
 
@@ -120,11 +121,11 @@ int main(int argc, char **argv)
     if (sl_crypto_start(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
     if (argc == 1)
-        printf("1..%zu\n", SERVERS_COUNT * PROMISE_COUNT + 1);
+        printf("1..%zu\n", SERVERS_COUNT * PROMISE_COUNT + (check_short_form() ? 0 : 1));
     for (size_t i = 0; i < SERVERS_COUNT; i++)
         if (argc == 1 || strcmp(argv[1], SERVERS[i].name) == 0) /* by hand: one of them */
             bad |= try_server(&SERVERS[i], &number);
-    if (argc == 1 || strcmp(argv[1], STOCK.name) == 0)
+    if (argc == 1 ? !check_short_form() : strcmp(argv[1], STOCK.name) == 0)
         bad |= try_stock(++number);
     return bad ? EXIT_FAILURE : EXIT_SUCCESS;
 }

@@ -4,6 +4,9 @@
  * the film. The check refuses every one; so does the stock tool that covers it.
  */
 #include "released.h"
+#include "sample.h"
+
+#define SHORT_STRIDE 7u
 
 #define FILM_BYTES 100u
 #define VERIFY     "ssh-keygen -Y verify -f VOICE.txt -I 1 -n safelight "
@@ -49,7 +52,8 @@ static void change_each(const char *name, bool solid, sl_rc rc, sl_rc other)
         return;
     CHECK_EQ(sl_buf_put(&file, view_of(bytes, fread(bytes, 1, sizeof bytes, f)), NULL), SL_OK);
     (void)fclose(f);
-    for (size_t i = 0; i < file.len; i++) {
+    const unsigned stride = file.len > FILM_BYTES ? sample_size(1, SHORT_STRIDE) : 1;
+    for (size_t i = sample_first(0, stride); i < file.len; i += stride) {
         if (solid && strchr("\n -=", file.at[i]) != NULL)
             continue;
         file.at[i] ^= 1;

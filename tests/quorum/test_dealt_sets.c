@@ -5,8 +5,10 @@
  * tried for each, another one each time; with SL_WHOLE=1 in the environment all are.
  */
 #include "heirs.h"
+#include "sample.h"
 
-#define MOST 5u
+#define MOST       5u
+#define MOST_SHORT 4u
 
 static unsigned turns; /* which set of dealers is next */
 
@@ -47,7 +49,7 @@ static void try_sets(const struct sealed *l, const struct scene *s, const struct
 
 static void hand_on(const struct scene *s, const struct sealed *l, uint32_t dealers)
 {
-    for (unsigned count = 2; count <= MOST; count++)
+    for (unsigned count = 2; count <= sample_size(MOST, MOST_SHORT); count++)
         for (unsigned need = 2; need <= count; need++) {
             struct handed new;
             struct heirs h;
@@ -64,7 +66,7 @@ static void all_of_five__hand_on_to_all_of_five(void)
 {
     bool whole = getenv("SL_WHOLE") != NULL;
 
-    for (unsigned count = 1; count <= MOST; count++)
+    for (unsigned count = 1; count <= sample_size(MOST, MOST_SHORT); count++)
         for (unsigned need = 1; need <= count; need++) {
             uint32_t sets[1u << MOST], first = (2u << need) - 2u;
             struct sealed l;

@@ -4,9 +4,11 @@
  * nothing opens, from t on everything does, and up to m - t liars in every place are named, all
  * of them and nobody else. Also HTC Exodus' story, where any one of three sufficed.
  */
+#include "sample.h"
 #include "scene.h"
 
 #define COUNT_MAX       7u
+#define COUNT_SHORT     5u
 #define COUNT_ALL_PAIRS 4u /* up to here every set of givers meets every set of liars in it */
 
 /* One founding, each trustee's true and false answer made once. */
@@ -101,7 +103,7 @@ static void below_the_quorum_it_is_another_key(const struct room *r, uint32_t gi
 
 static void every_set(void (*each)(const struct room *r, uint32_t givers))
 {
-    for (unsigned count = 1; count <= COUNT_MAX; count++)
+    for (unsigned count = 1; count <= sample_size(COUNT_MAX, COUNT_SHORT); count++)
         for (unsigned need = 1; need <= count; need++) {
             static struct room r;
             room_new(&r, need, count);
