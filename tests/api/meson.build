@@ -13,7 +13,7 @@ tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', '
 long_tests = ['repair', 'repair_worlds',
   'in_deceived', 'in_again_safe', 'in_card', 'out_hand_over', 'heirs_voice', 'out_long',
   'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'out_memory', 'homes',
-  'in_many', 'in_again_many', 'in_hunt_lanes', 'later_lockers']
+  'in_many', 'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers']
 fault_tests = ['in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
   'in_again_faults', 'seized_kill', 'in_unplug_hunt', 'windows_cuts']
 unfilled = ['repair', 'repair_worlds', 'out_memory',

@@ -5,6 +5,7 @@
  */
 #include "api/heirs.h"
 #include "home/signers_files.h"
+#include "sample.h"
 #include "signing/signers.h"
 
 #define LETTER "We show the film.\n"
@@ -394,7 +395,8 @@ static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
     here = &h;
     next_voice = third.sha256;
     crew_freeze(&h.c);
-    for (dies_at = 1; ended == WORLD_KILLED && check_failures == 0; dies_at += CHECK_SPARSE) {
+    for (dies_at = sample_first(1, 5); ended == WORLD_KILLED && check_failures == 0;
+         dies_at += sample_step(1, 5)) {
         crew_thaw(&h.c);
         CHECK(world_is_there(&h.c.w, "t4/identity.txt"));
         ended = world_apart(t4_looks, NULL);
@@ -405,7 +407,7 @@ static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
             printf("# that was with the kill at write %ju: %s\n", (uintmax_t)dies_at,
                    h.c.w.err.text);
     }
-    CHECK(ended == 0 && dies_at > 5);
+    CHECK(ended == 0 && dies_at > 5 && sample_injected(dies_at, 1, 5));
     crew_unfreeze(&h.c);
     crew_end(&h.c);
 }
@@ -419,7 +421,7 @@ int main(void)
         CASE(film__of_new_trustees_leads_to_their_voice),
         CASE(film__is_taken_back_by_those_who_released_it),
         CASE(past_trustee__signs_no_second_voice),
-        CASE(heirs__hand_their_word_on_in_their_turn),
+        LONG_CASE(heirs__hand_their_word_on_in_their_turn),
         CASE(past_trustee__killed_while_their_card_is_wiped_loses_no_voice),
     };
 

@@ -6,6 +6,9 @@
 #include <safelight/plugged.h>
 
 #include "fake/world.h"
+#include "sample.h"
+
+#define SHORT_STRIDE 31u
 
 #define STEPS_MAX 2000u
 
@@ -35,7 +38,8 @@ static void home__that_is_there_is_believed_whenever_its_making_died(void)
     world_file(&w, "card/a.bin", 1, 1000);
     here = &w;
     world_freeze(&w);
-    for (dies_at = 1; ended == WORLD_KILLED && dies_at < STEPS_MAX; dies_at += 3 * CHECK_SPARSE) {
+    for (dies_at = sample_first(1, SHORT_STRIDE); ended == WORLD_KILLED && dies_at < STEPS_MAX;
+         dies_at += sample_step(3, SHORT_STRIDE)) {
         world_thaw(&w);
         ended = world_apart(dying, NULL);
         bool made = world_is_there(&w, "on-set/productions/film/vault.txt");
@@ -54,7 +58,7 @@ static void home__that_is_there_is_believed_whenever_its_making_died(void)
             break;
         }
     }
-    CHECK(there > 0 && dies_at > 30);
+    CHECK(there > 0 && dies_at > 30 && sample_injected(dies_at, 1, SHORT_STRIDE));
     world_end(&w);
 }
 
@@ -110,7 +114,8 @@ static void copy__that_was_cut_off_is_made_by_the_next_run(void)
     CHECK_EQ(key_of(&w, "abroad"), SL_KEY_HERE);
     here = &w;
     world_freeze(&w);
-    for (dies_at = 1; ended == WORLD_KILLED && dies_at < STEPS_MAX; dies_at += 5 * CHECK_SPARSE) {
+    for (dies_at = sample_first(1, SHORT_STRIDE); ended == WORLD_KILLED && dies_at < STEPS_MAX;
+         dies_at += sample_step(5, SHORT_STRIDE)) {
         world_thaw(&w);
         folder_remove(world_path(&w, "stick"));
         world_folder(&w, "stick");
@@ -126,7 +131,7 @@ static void copy__that_was_cut_off_is_made_by_the_next_run(void)
             break;
         }
     }
-    CHECK(dies_at > 30);
+    CHECK(dies_at > 30 && sample_injected(dies_at, 1, SHORT_STRIDE));
     world_end(&w);
 }
 

@@ -3,9 +3,18 @@
  * A card whose clips lie in more earlier parts than one part can refer to: it becomes several, and
  * all of it comes back.
  */
+#include "format/part.h"
+#include "sample.h"
+
+/* Each earlier part costs a whole pack, so the short form lowers the limit. */
+enum { TRUE_EARLIER_MAX = SL_PART_EARLIER_MAX };
+#undef SL_PART_EARLIER_MAX
+#define SL_PART_EARLIER_MAX sample_size(TRUE_EARLIER_MAX, 8)
+#include "format/part.c" /* NOLINT(bugprone-suspicious-include) */
+
 #include "api/again.h"
 
-#define CLIPS      140u
+#define CLIPS      sample_size(140, 11)
 #define CLIP_BYTES 1050000u
 
 /* PART-14, MANIFEST-23 in a whole journey. */

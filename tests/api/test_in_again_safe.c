@@ -615,25 +615,25 @@ static void status__does_not_count_a_keeper_on_the_cards_disk(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(offload__sends_anew_what_too_few_keepers_have),
+        LONG_CASE(offload__sends_anew_what_too_few_keepers_have),
         CASE(offload__does_not_count_who_lacks_an_old_pack),
-        CASE(offload__sends_all_while_keepers_are_away),
-        CASE(offload__does_not_count_who_is_left_out),
+        LONG_CASE(offload__sends_all_while_keepers_are_away),
+        LONG_CASE(offload__does_not_count_who_is_left_out),
         CASE(offload__does_not_believe_an_earlier_manifest),
         CASE(offload__notices_a_reader_that_lies_about_a_known_clip),
         CASE(check__proves_what_a_roll_refers_to),
-        CASE(check__of_a_name_judges_every_roll_of_it),
-        CASE(check__names_the_last_offload_of_a_name),
+        LONG_CASE(check__of_a_name_judges_every_roll_of_it),
+        LONG_CASE(check__names_the_last_offload_of_a_name),
         CASE(status__does_not_count_a_keeper_on_the_cards_disk),
-        CASE(check__proves_it_without_a_key_that_reads),
-        CASE(restore__needs_no_belief_in_who_sent_it_first),
-        CASE(roll__is_checked_and_comes_back_with_its_parts_put_aside),
-        CASE(fill__gives_a_new_keeper_what_a_roll_refers_to),
+        LONG_CASE(check__proves_it_without_a_key_that_reads),
+        LONG_CASE(restore__needs_no_belief_in_who_sent_it_first),
+        LONG_CASE(roll__is_checked_and_comes_back_with_its_parts_put_aside),
+        LONG_CASE(fill__gives_a_new_keeper_what_a_roll_refers_to),
         CASE(status__counts_what_a_roll_refers_to),
-        CASE(offload__goes_on_with_what_it_refers_to),
-        CASE(offload__refers_to_nothing_while_keepers_are_away),
+        LONG_CASE(offload__goes_on_with_what_it_refers_to),
+        LONG_CASE(offload__refers_to_nothing_while_keepers_are_away),
         CASE(offload__asks_again_for_what_it_refers_to),
-        CASE(offload__finds_what_an_unfinished_roll_has_sent),
+        LONG_CASE(offload__finds_what_an_unfinished_roll_has_sent),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -5,6 +5,7 @@
  */
 #include "api/reasons.h"
 #include "fake/world.h"
+#include "sample.h"
 
 #define SIZE 300000u
 
@@ -59,7 +60,7 @@ static void offload__refuses_a_card_that_reads_differently(void)
     } rows[] = { { 20000, 1 },  { 20000, 2 },       { 65535, 2 },   { 65536, 2 },
                  { 200001, 1 }, { SIZE - 4097, 2 }, { SIZE / 2, 2 } };
 
-    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i += sample_size(1, 3)) {
         static struct world_os os;
         struct lie lie = { "card/CLIP/a.bin", rows[i].at, rows[i].turn, false, 0 };
         struct world w;
@@ -139,6 +140,8 @@ static void offload__refuses_a_card_that_changes_meanwhile(void) /* SAFE-4 */
 
     for (size_t i = 0; i < sizeof how / sizeof *how; i++) {
         for (unsigned at = 1; at <= 3; at++) { /* samples, first reading, second reading */
+            if (check_short_form() && at != 1 + (i + 1) % 3)
+                continue;
             static struct world_os os;
             struct world w;
             struct change c = { &w, how[i], at, 0 };
@@ -414,7 +417,7 @@ static void vanish(struct world_os *os, int dir, const char *path, int flags)
 
 static void offload__goes_on_when_a_keeper_disappears(void)
 {
-    for (unsigned after = 1; after < 60; after += 3 * CHECK_SPARSE) {
+    for (unsigned after = sample_first(1, 29); after < 60; after += sample_step(3, 29)) {
         static struct world_os os;
         struct sl_verdict v;
         struct world w;

@@ -11,8 +11,9 @@
 #include <pthread.h>
 
 #include "fake/world.h"
+#include "sample.h"
 
-#define WORLDS  16u
+#define WORLDS  sample_size(16, 5) /* five have each time of revocation */
 #define KEEPERS 5u
 #define TRIES   3u /* of the same offload; the last without trouble */
 
@@ -150,7 +151,7 @@ static void found(struct hunt *h)
     world_must(world_home(&h->w, NULL, SL_HOME_ON_SET, "on-set") == SL_OK, "a home on set");
     h->w.threads = true;
     h->w.card = "card/DCIM";
-    world_file(&h->w, "card/DCIM/CLIP/a.bin", 1, 1000000 + draw(h, 40000000));
+    world_file(&h->w, "card/DCIM/CLIP/a.bin", 1, 1000000 + draw(h, sample_size(40000000, 9000000)));
     world_file(&h->w, "card/DCIM/b", 2, 3);
 }
 
@@ -193,10 +194,11 @@ static void safe__is_never_said_wrongly_by_threads(void)
 {
     const char *wanted = getenv("WORLDS");
     uint64_t worlds = wanted != NULL ? strtoull(wanted, NULL, 10) : WORLDS / CHECK_SPARSE;
+    const uint64_t first = check_seed(1) - 1;
     unsigned safe = 0;
 
     for (uint64_t i = 0; i < worlds && check_failures == 0; i++)
-        safe += hunt_once(i);
+        safe += hunt_once(first + i);
     printf("#> %ju worlds, %u safe\n", (uintmax_t)worlds, safe);
     CHECK(safe * 3u >= worlds);
 }

@@ -9,6 +9,7 @@
 #include "api/reasons.h"
 #include "base/limits.h"
 #include "fake/world.h"
+#include "sample.h"
 
 struct slow { /* a disk beneath one keeper */
     struct world_os os;
@@ -73,8 +74,10 @@ static const struct sl_os *slow_start(struct slow *s, const char *path, unsigned
     return &s->os.fault.os;
 }
 
+/* The short form has a quarter of the packs, rounded up. */
 static void card_of(struct world *w, unsigned packs)
 {
+    packs = sample_size(packs, (packs + 3) / 4);
     world_file(w, "card/CLIP/a.bin", 1, (size_t)packs * 2 * SL_SLICE_BYTES - 3000);
     world_file(w, "card/b", 2, 3);
 }
@@ -201,7 +204,7 @@ static void offload__is_not_held_back_by_a_slow_keeper(void)
     CHECK_EQ(offload_until_pushing(&w, &s, &watch, &v), SL_OK);
     CHECK(watch.seen);
     CHECK_EQ(watch.shards, v.packs); /* everybody else had everything by then */
-    CHECK(atomic_load(&s.writes) < 24);
+    CHECK(atomic_load(&s.writes) < sample_size(24, 6));
     CHECK(v.safe);
     CHECK_EQ(v.proved, 4);
     CHECK_EQ(v.may_be_lost, 2);
@@ -504,7 +507,7 @@ static void offload__in_lanes_outlives_a_kill(void)
     w.threads = true;
     card_of(&w, 6);
     world_freeze(&w);
-    for (uint64_t at = 3; at < 400; at += 29 * CHECK_SPARSE) {
+    for (uint64_t at = sample_first(3, 199); at < 400; at += sample_step(29, 199)) {
         struct run r = { .w = &w, .dies_at = at };
         struct sl_verdict v;
         world_thaw(&w);
@@ -620,21 +623,21 @@ static void lean_offload__with_a_full_spool_still_ends_right(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(offload__of_fast_keepers_leaves_the_spool_alone),
+        LONG_CASE(offload__of_fast_keepers_leaves_the_spool_alone),
         CASE(offload__is_not_held_back_by_a_slow_keeper),
         CASE(offload__stopped_while_it_pushes_speaks_its_verdict),
         CASE(offload__looks_at_the_card_again_after_pushing),
-        CASE(offload__brings_a_slow_keeper_up_at_the_end),
+        LONG_CASE(offload__brings_a_slow_keeper_up_at_the_end),
         CASE(send__goes_on_after_every_interruption),
         CASE(offload__takes_a_keeper_back_that_was_stuck),
-        CASE(offload__asks_a_late_keeper_for_its_disk),
+        LONG_CASE(offload__asks_a_late_keeper_for_its_disk),
         CASE(restore__does_not_wait_for_a_stuck_keeper),
         CASE(restore__keeps_to_the_number_of_connections),
         CASE(offload__in_lanes_outlives_a_kill),
         CASE(offload__with_a_full_spool_still_ends_right),
         CASE(lean_offload__is_not_held_back_by_a_stuck_keeper),
-        CASE(lean_offload__spools_for_who_is_away),
-        CASE(lean_offload__with_a_full_spool_still_ends_right),
+        LONG_CASE(lean_offload__spools_for_who_is_away),
+        LONG_CASE(lean_offload__with_a_full_spool_still_ends_right),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

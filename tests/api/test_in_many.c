@@ -3,8 +3,9 @@
  * A card of 100,000 files, in folders of a thousand: safe to format, and all of them come back.
  */
 #include "fake/world.h"
+#include "sample.h"
 
-#define FILES  100000u
+#define FILES  sample_size(100000, 20000) /* either is more than one manifest holds */
 #define FOLDER 1000u
 
 static bool all_came_back(const struct world *w)

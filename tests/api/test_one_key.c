@@ -2,6 +2,7 @@
  *
  * One stolen key can neither block nor undo a change of trustees or of the administrator (P3).
  * The stories end in a home that was just restored from the recovery phrase.
+ * The short form leaves the floods to tests/journal/test_authority.c.
  */
 #include "journal/load.h"
 
@@ -17,6 +18,7 @@
 #include "journal/succession.h"
 #include "members/revoke.h"
 #include "quorum/reshare.h"
+#include "sample.h"
 
 #define BACK  "back" /* the editor's new home */
 #define THIEF "ed"   /* a member whose home is seized */
@@ -536,10 +538,10 @@ static void sessions__of_others_cannot_be_taken_over(void)
              e++) {
             if (e->kind != SL_ENTRY_YES && e->kind != SL_ENTRY_ORDER && e->kind != SL_ENTRY_REVOKED)
                 continue;
-            for (unsigned i = 0; way == 0 && i < 8; i++)
+            for (unsigned i = 0; way == 0 && i < sample_size(8, 2); i++)
                 certify_anew(&t.pen, t.j, e, t.key, (uint8_t)i);
             if (way == 1 && e->number == 1 && e->session != last)
-                borrow_names(&t.pen, t.j, e, 16);
+                borrow_names(&t.pen, t.j, e, sample_size(16, 4));
             last = e->number == 1 ? e->session : last;
         }
         thief_end(&t);
@@ -574,9 +576,9 @@ static void member__who_certifies_the_own_session_twice_is_revoked(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(blocks__that_nobody_approved_stop_no_handover),
-        CASE(floods__of_the_proposer_and_of_a_trustee_undo_no_handover),
-        CASE(backups__of_replaced_trustees_stop_no_motion),
+        LONG_CASE(blocks__that_nobody_approved_stop_no_handover),
+        LONG_CASE(floods__of_the_proposer_and_of_a_trustee_undo_no_handover),
+        LONG_CASE(backups__of_replaced_trustees_stop_no_motion),
         CASE(sessions__that_are_backdated_displace_no_answer),
         CASE(overflow__is_refused_by_a_trustee_and_fails_a_reader),
         CASE(motion__of_a_revoked_or_replaced_key_is_not_put_to_the_trustees),

@@ -6,6 +6,7 @@
 #include <safelight/page.h>
 
 #include "api/hostile.h"
+#include "sample.h"
 
 #define BIG "CLIP/C0002.MXF"
 
@@ -257,7 +258,8 @@ static void hand_over__gives_no_name_to_half_a_file(void)
 
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     do {
-        const struct sl_os *with = world_os_trouble(&os, calls, FAULT_ERRNO, ++n, EIO);
+        n = n == 0 ? sample_first(1, 5) : n + sample_size(1, 5);
+        const struct sl_os *with = world_os_trouble(&os, calls, FAULT_ERRNO, n, EIO);
         (void)hand_over(&w, with, "camera/A001/" BIG);
         look_at_what_is_left(&w);
     } while (os_fault_hit(&os.fault));

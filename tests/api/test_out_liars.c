@@ -6,6 +6,7 @@
 #include "api/insider.h"
 #include "context/production.h"
 #include "restore/restore.h"
+#include "sample.h"
 
 #ifdef CHECK_SANITIZED /* the last two are long, and take no way through the code of their own */
 #define LEFT_OUT 2u
@@ -36,13 +37,14 @@ static void flip_at(const char *path, size_t at, uint8_t with)
     world_must(pwrite(fd, &byte, 1, (off_t)at) == 1 && close(fd) == 0, path);
 }
 
+static uint64_t seed;
 static size_t spread; /* which bit flip() takes: moves on with every use */
 
 static void flip(const struct damaged *d)
 {
     static const size_t places[] = { 0, 7, 8, 11, 12, 27, 28, 1040, 1100, 4094 };
     size_t place = spread % 2 == 0 ? places[spread / 2 % (sizeof places / sizeof *places)]
-                                   : fault_mix(spread) % d->bytes;
+                                   : fault_mix(seed - 1 + spread) % d->bytes;
 
     flip_at(d->path, place, (uint8_t)(1u << spread % 8));
     spread++;
@@ -187,19 +189,31 @@ static void heal(const struct world *w, unsigned number)
     world_copy(from, world_path(w, "keepers"));
 }
 
-static struct world scene(unsigned keepers, unsigned need)
+/* In the short form the card has a small file and one clip of `short_bytes`. */
+static struct world scene_of(unsigned keepers, unsigned need, size_t short_bytes)
 {
     struct world w;
 
     world_new(&w, keepers, need);
-    out_card(&w);
+    if (check_short_form()) {
+        world_file(&w, "card/CLIP/C0001.MXF", 1, short_bytes);
+        world_file(&w, "card/last", 2, 700);
+    } else {
+        out_card(&w);
+    }
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     world_freeze(&w);
     return w;
 }
 
+/* Has at least two packs, unless they are very large. */
+static struct world scene(unsigned keepers, unsigned need)
+{
+    return scene_of(keepers, need, (size_t)(need < 3 ? need : 3) * SL_SLICE_BYTES + 70000);
+}
+
 /* Everything is right, and keeper `number` alone is blamed (0: nobody). */
-static void comes_back(struct world *w, const char *why, unsigned blamed)
+static struct sl_restored comes_back(struct world *w, const char *why, unsigned blamed)
 {
     struct sl_restored r = { 0 };
     int before = check_failures;
@@ -210,6 +224,7 @@ static void comes_back(struct world *w, const char *why, unsigned blamed)
     if (check_failures > before)
         printf("# when its objects are damaged so: %s: %s\n", why, w->err.text);
     out_drop(w, "back");
+    return r;
 }
 
 static const struct {
@@ -236,7 +251,7 @@ static const struct {
 
 static void every_way(const char *kind)
 {
-    struct world w = scene(3, 2), other;
+    struct world w = kind[0] == 'f' ? scene(3, 2) : scene_of(3, 2, 70000), other;
     char theirs[FOLDER_TEXT];
 
     world_new(&other, 3, 2);
@@ -245,10 +260,10 @@ static void every_way(const char *kind)
     (void)snprintf(theirs, sizeof theirs, "%.200s/keepers/2", other.dir);
     foreign_from = theirs;
     for (size_t i = 0; i < sizeof WAYS / sizeof *WAYS; i++) {
-        struct sl_restored r = { 0 };
         damage_keeper(&w, 2, kind, WAYS[i].how);
-        comes_back(&w, WAYS[i].why, 1u << 1);
-        CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", &r), SL_OK);
+        struct sl_restored r = comes_back(&w, WAYS[i].why, 1u << 1);
+        if (!check_short_form())
+            CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", &r), SL_OK);
         uint64_t lies = kind[0] == 'f' ? r.keepers[1].lied_shards : r.keepers[1].lied_slips;
         if (WAYS[i].lies)
             CHECK(lies > 0 && world_said(&w, "keeper 'k2' lied"));
@@ -309,12 +324,12 @@ static void restore__sees_a_flipped_bit_wherever_it_is(void)
     struct world w = scene(3, 2);
 
     spread = 0;
-    for (unsigned round = 0; round < 16; round++) {
+    for (unsigned round = 0; round < sample_size(16, 3); round++) {
         damage_keeper(&w, 1 + round % 3, "f", flip);
         comes_back(&w, "flipped somewhere", 1u << round % 3);
         heal(&w, 1 + round % 3);
     }
-    CHECK(spread >= 48); /* three shards each time */
+    CHECK(spread >= sample_size(16 * 3, 3 * 2)); /* every shard each time */
     world_end(&w);
 }
 
@@ -413,6 +428,8 @@ static void restore__finds_one_shard_with_forged_tags(void)
             out_drop(&w, "back");
             heal(&w, i + 1);
         }
+        if (check_short_form() && i != 1)
+            continue;
         finds(&w, 1u << i, 0, 0);
         finds(&w, 1u << i, 1, SL_SLICE_BYTES - 300000);
     }
@@ -424,8 +441,8 @@ static void restore__finds_two_shards_with_forged_tags(void)
 {
     struct world w = scene(5, 3);
 
-    for (unsigned a = 0; a < 5; a++)
-        for (unsigned b = a + 1; b < 5; b++)
+    for (unsigned a = 0; a < sample_size(5, 1); a++)
+        for (unsigned b = a + 1; b < sample_size(5, 3); b++)
             finds(&w, 1u << a | 1u << b, (a + b) % 2, 1000u + a);
     world_end(&w);
 }
@@ -476,5 +493,6 @@ int main(void)
         CASE(restore__finds_two_shards_with_forged_tags),
     };
 
+    seed = check_seed(1);
     return check_run(cases, sizeof cases / sizeof *cases - LEFT_OUT);
 }

@@ -10,6 +10,7 @@
 #include "api/out.h"
 #include "audit/audit.h"
 #include "restore/restore.h"
+#include "sample.h"
 
 #define FILE_BYTES (11u << 20) /* most of a pack */
 
@@ -147,7 +148,7 @@ static void restore__has_the_journal_make_way(void)
         CHECK(restore(&s, threads == 1, 0) == SL_OK && is_back(&s.w, s.bytes));
         CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_HELD_LOW);
     }
-    for (unsigned at = disk.reads; at > 0; at--) {
+    for (unsigned at = disk.reads; at > 0; at = sample_size(at - 1, at / 4)) {
         const sl_rc rc = restore(&s, true, at);
         CHECK_EQ(rc, disk.reads >= at ? SL_E_SYSTEM : SL_OK);
     }
@@ -185,7 +186,8 @@ static void check__has_the_journal_make_way(void)
     const sl_rc verdict = check(&s, false, 0);
     CHECK(verdict != SL_E_SYSTEM && check(&s, true, 0) == verdict);
     CHECK(disk.reads >= 3 && s.h.in.journal->pager->frame_count <= SL_PAGER_HELD_LOW);
-    for (unsigned at = disk.reads, all = at; at > 0; at -= at > 8 ? all / 8 : 1) {
+    for (unsigned at = disk.reads, all = at; at > 0;
+         at = sample_size(at - (at > 8 ? all / 8 : 1), at / 8)) {
         const sl_rc rc = check(&s, true, at);
         CHECK_EQ(rc, disk.reads >= at ? SL_E_SYSTEM : verdict); /* the home's disk fails: none */
     }
@@ -317,7 +319,7 @@ static void rolls__are_all_shown_without_being_held(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(memory__does_not_grow_with_the_rolls),
+        LONG_CASE(memory__does_not_grow_with_the_rolls),
         CASE(check__has_the_journal_make_way),
         CASE(restore__has_the_journal_make_way),
         CASE(rolls__are_all_shown_without_being_held),

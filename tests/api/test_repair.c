@@ -4,6 +4,7 @@
  * meets a kill, a full or absent keeper, and a second repair.
  */
 #include "api/repair.h"
+#include "sample.h"
 
 #define DAY_S (24u * 3600u)
 
@@ -406,7 +407,7 @@ static void repair__loses_nothing_and_stores_nothing_twice_if_killed_at_any_writ
     const size_t before = objects();
     world_freeze(&s.w);
     while (ended == WORLD_KILLED && check_failures == 0) {
-        step++;
+        step = step == 0 ? sample_first(1, 7) : step + sample_size(1, 7);
         world_thaw(&s.w);
         ended = world_apart(repair_until_killed, &step);
         CHECK_EQ(site_repair(&s), SL_OK);

@@ -6,6 +6,7 @@
  * are back, it completes every keeper (REPAIR-5). FIRST and RUNS choose other seeds.
  */
 #include "api/repair.h"
+#include "sample.h"
 
 #define PACKS   2u
 #define KEEPERS 7u /* at most, with replacements */
@@ -218,7 +219,8 @@ static unsigned setting(const char *name, unsigned otherwise)
 static void repair__writes_no_false_shard_in_random_worlds(void)
 {
     static struct site s;
-    const unsigned first = setting("FIRST", 1), runs = setting("RUNS", 12);
+    const unsigned first = setting("FIRST", (unsigned)check_seed(1)),
+                   runs = setting("RUNS", sample_size(12, 6));
 
     for (unsigned need = 2; need <= 3; need++) {
         site_new(&s, need + 2, need, PACKS);

@@ -10,6 +10,9 @@
 #include "check.h"
 #include "checklist/checklist.h"
 #include "context/library_state.h"
+#include "sample.h"
+
+#define SHORT_STRIDE 5u
 
 #define KILLED 9
 
@@ -144,9 +147,10 @@ static bool killed_at(enum sl_setup_action action, int change)
 
 static void kill_everywhere(enum sl_setup_action action)
 {
-    int change = 0;
+    int change = (int)sample_first(0, SHORT_STRIDE);
 
-    for (bool killed = true; killed && check_failures == 0; change++) {
+    for (bool killed = true; killed && check_failures == 0;
+         change += (int)sample_size(1, SHORT_STRIDE)) {
         plan();
         if (action == SL_SETUP_RESTART)
             STEP(CREATE, .proxy = NULL);

@@ -3,7 +3,10 @@
  * Every single bit of one slip, flipped. A program of its own: half a million openings take some
  * seconds.
  */
+#include "sample.h"
 #include "whole_entry.h"
+
+#define SHORT_STRIDE 31u
 
 /* Every single bit of one slip. Those of header and nonce through the whole opening; those of the
  * payload, half a million, against its key, since all else is the same each time. */
@@ -30,7 +33,8 @@ static void slip__every_flipped_bit_is_refused(void)
     CHECK_EQ(sl_age_payload_new(&key, sealed + HEADER_BYTES, &payload, NULL), SL_OK);
     struct sl_view chunk = { sealed + begin, sizeof sealed - begin };
     CHECK_EQ(sl_age_chunk_open(payload, 0, true, chunk, out, NULL), SL_OK);
-    for (size_t bit = 8 * begin; bit < 8 * sizeof sealed; bit++) {
+    for (size_t bit = sample_first(8 * begin, SHORT_STRIDE); bit < 8 * sizeof sealed;
+         bit += sample_size(1, SHORT_STRIDE)) {
         sealed[bit / 8] ^= (uint8_t)(1u << bit % 8);
         opened += sl_age_chunk_open(payload, 0, true, chunk, out, NULL) == SL_OK;
         sealed[bit / 8] ^= (uint8_t)(1u << bit % 8);

@@ -8,9 +8,11 @@
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "quorum/reshare.h"
+#include "sample.h"
 
-#define WORLDS    (10u / CHECK_SPARSE)
-#define FLOODED   (2u / CHECK_SPARSE) /* of them */
+#define WORLDS    sample_size(10u / CHECK_SPARSE, 3)
+#define FLOODED   sample_size(2u / CHECK_SPARSE, 1) /* of them */
+#define FLOOD     sample_size(FORGED_MOTIONS, 2 * SL_ORDERS_MAX + 1)
 #define STEPS     7u
 #define FACTS_MAX (STEPS * 12u)
 
@@ -241,8 +243,8 @@ static void add_floods(struct world *w)
 
     if (draw(w, 2) == 0)
         cast_takes_back(&w->c, p->maker, &w->c.member, NULL, 0);
-    flood_motions(p, &w->c.member, now, 0, FORGED_MOTIONS);
-    flood_approvals(p, &w->sets[0], FORGED_MOTIONS);
+    flood_motions(p, &w->c.member, now, 0, FLOOD);
+    flood_approvals(p, &w->sets[0], FLOOD);
     flood_motions(p, &now->keys[0], now, 1, FORGED_BLOCKS);
     for (size_t i = 0; i < 4; i++)
         flood_blocks(p, keys[i], now, i == 3);
@@ -253,9 +255,10 @@ static void add_floods(struct world *w)
 static void authority__depends_on_what_quorums_approved_alone(void)
 {
     static struct world w;
+    const uint32_t first = (uint32_t)check_seed(1);
     unsigned flooded = 0, ended = 0;
 
-    for (uint32_t seed = 1; seed <= WORLDS && check_failures == 0; seed++) {
+    for (uint32_t seed = first; seed - first < WORLDS && check_failures == 0; seed++) {
         world_begin(&w, seed * 7919);
         store_shuffled(&w);
         everybody_agrees(&w, "late");
