@@ -9,7 +9,7 @@
 #include "journal/said.h"
 #include "sample.h"
 
-#define SHORT_STRIDE 5u
+#define SHORT_STRIDE 17u
 
 #define PARTS 9u
 
@@ -157,7 +157,7 @@ static void anew__accuses_nobody_where_parts_cannot_be_read_back(void)
         hit = disk.reads >= at;
         CHECK(hit ? rc == SL_E_SYSTEM : rc == SL_OK && same);
     }
-    CHECK(at > PARTS);
+    CHECK(at > PARTS && sample_injected(at, 1, SHORT_STRIDE));
     scene_end(&s);
 }
 
@@ -263,7 +263,7 @@ static void lists__put_aside_accuse_the_same_or_fail(void)
     CHECK(held->keepers[0].lied == 1 && held->keepers[1].lacks == 1);
     for (unsigned way = 0; way < 3; way++) {
         bool hit = true;
-        for (disk.fails_at = sample_first(1, 37); hit; disk.fails_at += sample_step(7, 37)) {
+        for (disk.fails_at = sample_first(1, 131); hit; disk.fails_at += sample_step(7, 37)) {
             SL_AUTO_FREE(journal) *j = NULL;
             sl_rc rc = look_by(&s, way, &j);
             hit = disk.reads >= disk.fails_at;
