@@ -66,11 +66,11 @@ class Browser:
         shutil.rmtree(self.profile, ignore_errors=True)
 
     def why_it_ended(self) -> str:
-        """The exit status and the last messages, on one line."""
+        """The exit status and all messages."""
         status = self.process.wait()
         self.stderr.seek(0)
-        lines = self.stderr.read().decode(errors="replace").splitlines()
-        return f"chromium has ended with status {status}: {' | '.join(lines[-3:])}"
+        messages = self.stderr.read().decode(errors="replace")
+        return f"chromium has ended with status {status}:\n{messages}"
 
     def hear(self) -> dict[str, Any]:
         """The next message, after taking down what the page asked for and complained of."""

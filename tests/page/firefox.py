@@ -37,14 +37,15 @@ class Firefox:
             f"user_pref({json.dumps(name)}, {json.dumps(value)});\n"
             for name, value in wanted.items()))
         env = {**os.environ, "HOME": str(self.profile), "TMPDIR": str(self.profile)}
+        self.stderr = tempfile.TemporaryFile()
         self.process = subprocess.Popen(
             ["firefox-esr", "--headless", "--marionette", "--no-remote", "--profile",
              str(self.profile), "about:blank"],
-            env=env, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+            env=env, stdout=subprocess.DEVNULL, stderr=self.stderr)
         port = self.profile / "MarionetteActivePort"
         while not port.exists() or not port.read_text():
             if self.process.poll() is not None:
-                raise EOFError("firefox has ended")
+                raise EOFError(self.why_it_ended())
             time.sleep(0.1)
         self.socket = socket.create_connection(("127.0.0.1", int(port.read_text())))
         self.back = self.socket.makefile("rb")
@@ -60,7 +61,13 @@ class Firefox:
         self.socket.close()
         self.process.terminate()
         self.process.wait()
+        self.stderr.close()
         shutil.rmtree(self.profile, ignore_errors=True)
+
+    def why_it_ended(self) -> str:
+        """All its messages."""
+        self.stderr.seek(0)
+        return "firefox has ended:\n" + self.stderr.read().decode(errors="replace")
 
     def hear(self) -> Any:
         """The next message: its length, a colon, and JSON."""
@@ -68,7 +75,7 @@ class Firefox:
         while not length.endswith(b":"):
             byte = self.back.read(1)
             if not byte:
-                raise EOFError("firefox has ended")
+                raise EOFError(self.why_it_ended())
             length += byte
         return json.loads(self.back.read(int(length[:-1])))
 

@@ -91,7 +91,7 @@ class Laptop:
         image = self.top / f"{name}.img"
         image.touch()
         os.truncate(image, 2_000_000_000)
-        subprocess.run([*mkfs, image], check=True, capture_output=True)
+        subprocess.run([*mkfs, image], check=True, stdout=subprocess.DEVNULL)
         device = subprocess.check_output(["losetup", "-f", "--show", image], text=True).strip()
         self.loops[name] = device
         loop = os.path.basename(device)
@@ -102,7 +102,7 @@ class Laptop:
         """Mount a disk that is attached, with a FUSE driver."""
         where = f"/media/mina/{name}"
         os.makedirs(where, exist_ok=True)
-        subprocess.run([driver, self.loops[name], where], check=True, capture_output=True)
+        subprocess.run([driver, self.loops[name], where], check=True, stdout=subprocess.DEVNULL)
         self.mounted.append(where)
         return where
 

@@ -23,7 +23,7 @@ PERSON = """# SAFELIGHT OWN VOICE 1
 
 def keygen(*words: object) -> None:
     """Let OpenSSH do it."""
-    subprocess.run(["ssh-keygen", "-q", *map(str, words)], check=True, capture_output=True,
+    subprocess.run(["ssh-keygen", "-q", *map(str, words)], check=True, stdout=subprocess.DEVNULL,
                    stdin=subprocess.DEVNULL)
 
 

@@ -173,7 +173,7 @@ def restores_every_odd_name_and_says_which_it_changed(page, world):
     assert {os.fsencode(name) for name in ("plain.mov", "صحنه.mov", "🎬.mov")} <= kept
     assert any(name.startswith("می_روم~".encode()) and name.endswith(b".MP4") for name in back)
     changed = len(card) - len(kept) + 2  # a third folder in the last paths, and the roll's MHL
-    assert changed > 20 and f": {changed};" in warnings_of(result)[-1], warnings_of(result)[-2:]
+    assert changed > 20 and f": {changed};" in warnings_of(result)[-1], warnings_of(result)
     again = passes(world.restore(page, JOINED, "/media/out/odd"))
     assert again.json["kept_files"] == len(card) and files_in(world.top / "out/odd") == back
 

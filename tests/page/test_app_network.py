@@ -32,7 +32,7 @@ WRITE = """async (folder, name) => {
 
 
 def shell(*command):
-    subprocess.run(command, check=True, capture_output=True)
+    subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
 
 
 class Network:

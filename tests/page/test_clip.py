@@ -341,7 +341,7 @@ def main() -> int:
                     person.looks = False  # each screen was looked at
                     number += 1
                     failed += bool(bad)
-                    for line in bad[:20]:
+                    for line in bad:
                         print("#", line.replace("\n", "\n# "))
                     print("not ok" if bad else "ok", number, "-", f"clip__{what}_in_{way}",
                           flush=True)

@@ -198,7 +198,7 @@ def takes_no_name_for_the_key_of_the_police(person: Person, appeal: Appeal) -> I
     text = appeal.page.read_text("utf-8")
     given = re.findall(r'id="given">([^<]*)', text)[0]
     voice, letter, first, *_ = given.split("\n")
-    made = subprocess.run(["age-keygen"], capture_output=True, text=True, check=True).stdout
+    made = subprocess.check_output(["age-keygen"], text=True)
     police = re.findall(r"age1\w+", made)[0]
 
     def with_letter(old: str, new: str) -> str:
@@ -421,7 +421,7 @@ def main() -> int:
                     bad = list(step(person, appeal))
                     number += 1
                     failed += bool(bad)
-                    for line in bad[:20]:
+                    for line in bad:
                         print("#", line.replace("\n", "\n# "))
                     print("not ok" if bad else "ok", number, "-",
                           f"letter__{step.__name__}_in_{way}", flush=True)

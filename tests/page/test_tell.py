@@ -43,9 +43,8 @@ class Keys:
 
     def __init__(self, top: pathlib.Path) -> None:
         self.top, self.key = top, top / "key.txt"
-        subprocess.run(["age-keygen", "-o", self.key], check=True, capture_output=True)
-        recipient = subprocess.run(["age-keygen", "-y", self.key], check=True, capture_output=True,
-                                   text=True).stdout.strip()
+        subprocess.run(["age-keygen", "-o", self.key], check=True)
+        recipient = subprocess.check_output(["age-keygen", "-y", self.key], text=True).strip()
         self.page = top / "notes.html"
         self.page.write_text(PAGE.read_text("utf-8").replace("@age1...@", recipient), "utf-8")
 
@@ -53,10 +52,10 @@ class Keys:
         """The files in it by name, in their order, and the tar itself. No program complains."""
         folder = pathlib.Path(tempfile.mkdtemp(dir=self.top))
         done = subprocess.run(["age", "-d", "-i", self.key, "-o", folder / "tar"], input=sealed,
-                              capture_output=True, check=True)
-        lists = subprocess.run(["tar", "-xvf", "tar"], cwd=folder, capture_output=True, check=True,
+                              capture_output=True, check=False)
+        lists = subprocess.run(["tar", "-xvf", "tar"], cwd=folder, capture_output=True, check=False,
                                text=True)
-        if done.stderr or lists.stderr:
+        if done.returncode or lists.returncode or done.stderr or lists.stderr:
             raise RuntimeError(f"{done.stderr!r} {lists.stderr}")
         return ({name: (folder / name).read_bytes() for name in lists.stdout.splitlines()},
                 (folder / "tar").read_bytes())
@@ -528,7 +527,7 @@ def main() -> int:
                     bad = list(step(person, keys))
                     number += 1
                     failed += bool(bad)
-                    for line in bad[:20]:
+                    for line in bad:
                         print("#", line.replace("\n", "\n# "))
                     print("not ok" if bad else "ok", number, "-",
                           f"tell__{step.__name__}_in_{way}", flush=True)

@@ -337,7 +337,7 @@ def key_file_opens_with_age(film: Film) -> Iterator[str]:
     opened = subprocess.run(["age", "-d", "-i", "identity.txt", "invitation.age"], cwd=film.top,
                             capture_output=True, check=False)
     if not opened.stdout.startswith(b"SLINVIT\n"):
-        yield f"{opened.stdout[:80]!r} {opened.stderr!r}"
+        yield f"{opened.stdout!r} {opened.stderr!r}"
 
 
 def creates_at_scrypt_16_and_keeps_18(person: Person, film: Film) -> Iterator[str]:
@@ -682,7 +682,7 @@ def main() -> int:
                     bad = list(step())
                     number += 1
                     failed += bool(bad)
-                    for line in bad[:20]:
+                    for line in bad:
                         print("#", line.replace("\n", "\n# "))
                     print("not ok" if bad else "ok", number, "-", f"page__{what}_in_{way}",
                           flush=True)

@@ -648,7 +648,7 @@ def main() -> int:
                     bad = list(step())
                     number += 1
                     failed += bool(bad)
-                    for line in bad[:20]:
+                    for line in bad:
                         print("#", line.replace("\n", "\n# "))
                     print("not ok" if bad else "ok", number, "-", f"page__{what}_as_{way}",
                           flush=True)

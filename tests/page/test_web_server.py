@@ -139,7 +139,7 @@ def another_user_gets_nothing(laptop: Laptop) -> None:
     one, two = Caller(laptop), Caller(laptop, enter=False)
     for secret in (one.key, two.token):
         said = subprocess.run([sys.executable, "-c", STRANGER, str(one.port), secret, laptop.place],
-                              user=65534, group=65534, extra_groups=[], capture_output=True,
+                              user=65534, group=65534, extra_groups=[], stdout=subprocess.PIPE,
                               text=True, check=True).stdout
         assert said == "403 0\n" * 3 + "False False\n", said
     assert one.ask("POST", "/enter", two.token)[0] == 200
@@ -306,13 +306,13 @@ def the_desktop_offers_it_for_kits_and_cards(laptop: Laptop) -> None:
     ours, data = pathlib.Path(os.environ["SL_SOURCE"], "data/desktop"), laptop.top / "data"
     (data / "mime/packages").mkdir(parents=True)
     shutil.copy(ours / "safelight.xml", data / "mime/packages")
-    subprocess.run(["update-mime-database", data / "mime"], capture_output=True, check=True)
+    subprocess.run(["update-mime-database", data / "mime"], stdout=subprocess.DEVNULL, check=True)
     (laptop.top / "bin/safelight").symlink_to(SAFELIGHT)
     laptop.card("SONY", "A001")
     (laptop.top / "CANON/DCIM/100CANON").mkdir(parents=True)
     said = subprocess.run([sys.executable, "-c", DESKTOP, ours / "safelight.desktop"],
                           env={**laptop.env, "XDG_DATA_HOME": str(data)}, cwd=laptop.top,
-                          capture_output=True, text=True, check=True).stdout
+                          stdout=subprocess.PIPE, text=True, check=True).stdout
     assert said == "safelight web %f\nTrue True True False\n", said
 
 

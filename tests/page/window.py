@@ -189,4 +189,4 @@ def axe_finds_nothing_on_any_screen(_: Laptop) -> None:
     """In Persian at 390 pixels, and in English at 1300."""
     if not AXED:
         raise Skip("no axe-core is here (tools/axe.sh), or no screen was shown")
-    assert not any(AXED.values()), {name: what[:4] for name, what in AXED.items() if what}
+    assert not any(AXED.values()), {name: what for name, what in AXED.items() if what}
