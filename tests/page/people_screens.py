@@ -75,7 +75,8 @@ class Steps:
         """Saves the file that the screen offers; returns the screen's codes."""
         self.click(screen, "save")
         saved = until(lambda: [one for one in self.downloads.iterdir()
-                               if one.suffix in (".age", ".card", ".invite", ".txt")],
+                               if one.suffix in (".age", ".card", ".invite", ".txt")
+                               and one.stat().st_size],
                       self.user.text)[0]
         assert saved.suffix != ".age" or saved.stem.isdigit()  # these reveal no name
         self.saved_name = saved.name

@@ -24,5 +24,5 @@ def make_kit_file(steps: Steps, name: str) -> pathlib.Path:
     """Returns the downloaded kit."""
     make_kit(steps, "file")
     kit = steps.downloads / f"{name}.kit"
-    until(kit.exists, steps.user.text)
+    until(lambda: kit.exists() and kit.stat().st_size, steps.user.text)
     return kit

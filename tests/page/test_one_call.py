@@ -67,7 +67,7 @@ def expired_request_does_not_block(ana: TrusteePage, film: Film, request: str) -
     """Nor does trying somebody else's invitation first."""
     ana.begin("accept")
     assert ana.give(combine(film, "Bo", request)) == "for-another"
-    ana.browser.run("(Date.today = Date.now, Date.now = () => 4e12, 0)")
+    ana.browser.run("(Date.today = Date.now, Date.now = () => Date.today() + 1e12, 0)")
     reply = ana.accept_file(combine(film, ALIAS, request), ["skip"])
     ana.browser.run("(Date.now = Date.today, 0)")
     assert ana.skipped == ["expired"]

@@ -434,7 +434,7 @@ def says_what_is_wrong(person: Person, film: Film) -> Iterator[str]:
             "other-film": other_film(film)}.items():
         yield from expect(code, "textarea", text)
     yield from expect("cut", "textarea", changed)
-    person.browser.run("(Date.today = Date.now, Date.now = () => 4e12, 0)")
+    person.browser.run("(Date.today = Date.now, Date.now = () => Date.today() + 1e12, 0)")
     yield from expect("expired", "textarea", request)
     person.browser.run("(Date.now = Date.today, 0)")
     person.go("accept")

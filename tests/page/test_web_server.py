@@ -207,9 +207,10 @@ def a_ticket_is_for_one_clip_and_one_session(laptop: Laptop) -> None:
     until(lambda: other.ask("GET", address)[0] == 404 and not list(laptop.place.glob("film-*")))
     other.post("/leave")
     assert one.verb.wait(PATIENCE) == 0
-    one = Caller(laptop, "--alone", "4")
-    mount = one.begin("mount", home=laptop.home, production="film")[1]["run"]
-    until(lambda: one.post("/state")[1]["session"] > 1)
+    one = Caller(laptop, "--alone", "4")  # on a busy machine a session may end before the mount
+    mount = until(lambda: one.begin("mount", home=laptop.home, production="film")[1].get("run"))
+    session = one.post("/state", touched=True)[1]["session"]
+    until(lambda: one.post("/state")[1]["session"] > session)
     until(lambda: not list(laptop.place.glob("film-*")))
     assert one.ticket(mount, path)[0] == 410
     assert one.post("/run", errand="cards", session=1)[0] == 410
