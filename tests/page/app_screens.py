@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 import pathlib
-import sys
 import traceback
-from typing import Any, Callable, Sequence
+from typing import Any, Callable
 
 from app import App
 from laptop import Skip, until
+from short_form import Cases, chosen_cases
 from window import Screens
 
 
@@ -75,9 +75,9 @@ class AppUser(Screens, App):
         return self.run(f"document.querySelector({json.dumps(what)}).getAttribute('{name}')")
 
 
-def run_cases(name: str, cases: Sequence[Callable[..., None]], *given: Any) -> int:
-    """Those that the command line names, or all. Each gets `given`."""
-    chosen = [case for case in cases if case.__name__ in sys.argv or len(sys.argv) == 1]
+def run_cases(name: str, cases: Cases, *given: Any, short: Cases = ()) -> int:
+    """Each gets `given`. `short` has the cases of the short form."""
+    chosen = chosen_cases(cases, short)
     failed = 0
     for number, case in enumerate(chosen, 1):
         result, end = "ok", ""

@@ -13,6 +13,11 @@ import subprocess
 import tempfile
 from typing import Any
 
+from short_form import SHORT_FORM
+
+# Chromium preloads the popups of its address bar, which takes two processor seconds.
+QUICK_START = ["--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup"] if SHORT_FORM else []
+
 
 class Browser:
     """One Chromium with one page."""
@@ -36,7 +41,7 @@ class Browser:
             ["chromium", "--headless", "--remote-debugging-pipe", "--no-sandbox", "--disable-gpu",
              "--disable-dev-shm-usage", "--no-first-run", "--disable-background-networking",
              "--disable-component-update", "--disable-sync",
-             "--host-resolver-rules=MAP * ~NOTFOUND",
+             "--host-resolver-rules=MAP * ~NOTFOUND", *QUICK_START,
              f"--user-data-dir={self.profile}", *flags, "about:blank"],
             preexec_fn=place, close_fds=False, env=env, stdout=subprocess.DEVNULL,
             stderr=self.stderr)

@@ -16,7 +16,9 @@ import sys
 import tempfile
 import time
 import traceback
-from typing import Any, Callable, Sequence
+from typing import Any, Callable
+
+from short_form import Cases, chosen_cases
 
 SAFELIGHT = os.environ["SAFELIGHT"]
 PATIENCE = 180  # seconds, on a machine that has other things to do
@@ -170,8 +172,8 @@ class Laptop:
             subprocess.run(["losetup", "-d", device], check=False)
 
 
-def run_cases(name: str, cases: Sequence[Callable[[Laptop], None]]) -> int:
-    """Each on a laptop of its own; those that the command line names, or all."""
+def run_cases(name: str, cases: Cases, short: Cases = ()) -> int:
+    """Each on a laptop of its own. `short` has the cases of the short form."""
     if "SL_OWN_MOUNTS" not in os.environ:
         if subprocess.run(["unshare", "-m", "true"], capture_output=True, check=False).returncode:
             print("1..0 # SKIP this machine lets nobody mount a folder for a test")
@@ -180,7 +182,7 @@ def run_cases(name: str, cases: Sequence[Callable[[Laptop], None]]) -> int:
                    {**os.environ, "SL_OWN_MOUNTS": "1"})
     for top in filter(os.path.isdir, ("/media", "/run/media", "/mnt")):
         subprocess.run(["mount", "-t", "tmpfs", "none", top], check=True)
-    chosen = [case for case in cases if case.__name__ in sys.argv or len(sys.argv) == 1]
+    chosen = chosen_cases(cases, short)
     failed = 0
     for number, case in enumerate(chosen, 1):
         folder = pathlib.Path(tempfile.mkdtemp(prefix="w", dir="/var/tmp"))  # a disk; a short name

@@ -461,7 +461,11 @@ def main() -> int:
             the_recovery_phrase_is_enough, an_invitation_opens_with_the_phrase,
             a_second_tab_waits_for_the_first, a_browser_that_lacks_a_feature_says_so,
             nothing_readable_stays_in_the_profile, every_screen_fits_and_speaks_every_language,
-            axe_finds_nothing_on_any_screen], user, Film(pathlib.Path(top)))
+            axe_finds_nothing_on_any_screen
+        ], user, Film(pathlib.Path(top)), short=[
+            a_clip_is_found_and_played, too_few_keepers_and_one_that_lies,
+            nothing_readable_stays_in_the_profile,
+            every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen])
 
 
 if __name__ == "__main__":

@@ -337,4 +337,8 @@ sys.exit(run_cases("app_offload", [
     the_native_command_asks_the_same_steps,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes,
+    window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
+], short=[
+    the_native_command_asks_the_same_steps,
+    a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen]))

@@ -22,6 +22,7 @@ from typing import Any, Callable, Iterator
 
 from browser import Browser
 from firefox import Firefox
+from short_form import SHORT_FORM
 
 sys.path.append(str(pathlib.Path(os.environ["SL_SOURCE"], "tests/seizure")))
 import canary  # noqa: E402
@@ -513,6 +514,10 @@ def main() -> int:
         "javascript": [opens_with_age_and_tar, asks_nobody],
         "firefox": everywhere,
     }
+    if SHORT_FORM:
+        ways = {"chromium": Browser}
+        steps = {"chromium": [opens_with_age_and_tar, stays_while_something_is_wrong, stays_nowhere,
+                              comes_in_abroad, does_nothing_when_it_was_altered, asks_nobody]}
     number, failed = 0, 0
     with tempfile.TemporaryDirectory() as name:
         for way, begin in ways.items():

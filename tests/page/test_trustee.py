@@ -33,6 +33,7 @@ from name_lists import signs_a_list
 from orders import shows_an_order
 from screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
                      what_was_given_last_counts)
+from short_form import SHORT_FORM
 from statements import answers_for_a_later_locker, greets_a_lawyer_as_no_trustee, opens_a_statement
 
 SAFELIGHT = os.environ["SAFELIGHT"]
@@ -49,6 +50,8 @@ VECTOR[-1] = "1816"
 VECTOR_KEY = "AGE-SECRET-KEY-10ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALSMLMAVJ"
 PASSPHRASE = "olive tram ladder winter moth"
 WRONG = "document.querySelector('section:not([hidden]) .wrong').dataset.code"
+SHORT_STEPS = ("opens_a_locker", "numbers_are_those_of_the_program", "key_file_opens_with_age",
+               "says_what_is_wrong", "signs_a_text", "warnings_come_first", "asks_nobody")
 
 
 class Film:
@@ -120,9 +123,9 @@ class Person:
         bad = self.seen[screen] = []
         if axe:
             self.browser.run(pathlib.Path(axe).read_text("utf-8") + "; 0")
-        for language in self.browser.run("languages"):
+        for language in ["fa"] if SHORT_FORM else self.browser.run("languages"):
             self.speak(language)
-            for width in (390, 1300):
+            for width in (390,) if SHORT_FORM else (390, 1300):
                 self.browser.size(width)
                 where = f"{language}-{screen}-{width}"
                 if self.browser.run("document.documentElement.scrollWidth > innerWidth"):
@@ -627,7 +630,7 @@ def main() -> int:
         print("1..0 # SKIP no page was built (page/build), or no chromium is here")
         return 0
     number, failed = 0, 0
-    ways: dict[str, Callable[[], Any]] = {
+    ways: dict[str, Callable[[], Any]] = {"chromium": Browser} if SHORT_FORM else {
         "chromium": Browser, "javascript": lambda: Browser("--js-flags=--noexpose-wasm"),
         "firefox": Firefox}
     with tempfile.TemporaryDirectory() as name:
@@ -678,6 +681,8 @@ def main() -> int:
                         "says_where_it_cannot_run": lambda: says_where_it_cannot_run(browser),
                     }
                 steps["asks_nobody"] = lambda: asks_nobody(person)
+                if SHORT_FORM:
+                    steps = {what: steps[what] for what in SHORT_STEPS}
                 for what, step in steps.items():
                     bad = list(step())
                     number += 1

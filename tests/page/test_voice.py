@@ -24,6 +24,7 @@ from typing import Any, Callable, Iterator
 
 from browser import Browser
 from films import FILES, WITHDRAWN, films, in_a_mail, put, write_list
+from short_form import SHORT_FORM
 from signers import COUNT, MAKERS, Makers
 
 SAFELIGHT = os.environ["SAFELIGHT"]
@@ -48,6 +49,11 @@ WITHOUT_WASM = ("says_what_the_command_says", "says_the_same_of_films",
                 "notices_every_changed_byte", "draws_while_it_reads_a_film",
                 "tells_of_a_later_voice", "speaks_the_language_that_was_chosen",
                 "does_not_judge_when_it_was_altered", "asks_nobody")
+SHORT_STEPS = {
+    "wasm": ("says_what_the_command_says", "says_the_same_of_films",
+             "says_the_same_of_what_the_program_made", "tells_of_a_later_voice",
+             "does_not_judge_when_it_was_altered", "asks_nobody"),
+    "javascript": ("tells_of_a_later_voice", "asks_nobody")}
 SHOWN = """[...document.querySelectorAll('#found section')].map((card) => ({
     code: card.dataset.code, why: card.querySelector('.why').textContent,
     undone: [...card.querySelectorAll('.note')].some((note) =>
@@ -642,7 +648,9 @@ def main() -> int:
                     "is_built_alike_and_learns_languages": test.languages,
                     "asks_nobody": test.silence,
                 }
-                if way != "wasm":
+                if SHORT_FORM:
+                    steps = {what: steps[what] for what in SHORT_STEPS[way]}
+                elif way != "wasm":
                     steps = {what: steps[what] for what in WITHOUT_WASM}
                 for what, step in steps.items():
                     bad = list(step())

@@ -365,4 +365,7 @@ if __name__ == "__main__":
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
         a_locker_is_asked_for, unlocking_needs_memory,
         one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
+    ], short=[
+        a_clip_plays_and_seeks_and_stays_nowhere, without_fuse_a_roll_is_saved_and_a_clip_sealed,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

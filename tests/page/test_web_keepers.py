@@ -83,4 +83,7 @@ def a_checklist_takes_credentials_after_its_passphrase(laptop: Laptop) -> None:
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         servers_are_added_to_a_production, a_checklist_takes_credentials_after_its_passphrase,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
+    ], short=[
+        servers_are_added_to_a_production,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -318,9 +318,10 @@ def the_desktop_offers_it_for_kits_and_cards(laptop: Laptop) -> None:
 
 
 if __name__ == "__main__":
-    sys.exit(run_cases("web", [
+    CASES = [
         the_start_token_works_once, every_route_wants_key_host_and_origin,
         another_user_gets_nothing, a_window_has_only_errands_done, a_passphrase_passes_through,
         a_ticket_is_for_one_clip_and_one_session, no_session_ends_while_a_card_is_read,
         says_why_it_cannot_begin, ends_in_order, firefox_will_do,
-        the_desktop_offers_it_for_kits_and_cards]))
+        the_desktop_offers_it_for_kits_and_cards]
+    sys.exit(run_cases("web", CASES, short=[one for one in CASES if one is not firefox_will_do]))

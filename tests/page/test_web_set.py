@@ -615,4 +615,8 @@ if __name__ == "__main__":
         a_revoked_key_is_told, three_empty_disks_become_a_production,
         setup_refuses_a_disk_that_stores_nothing,
         the_first_evening_goes_on_after_a_break, every_screen_fits_and_speaks_every_language,
-        axe_finds_nothing_on_any_screen]))
+        axe_finds_nothing_on_any_screen
+    ], short=[
+        two_cards_with_one_click_each, red_with_two_keepers_away,
+        green_only_where_this_run_said_safe, three_empty_disks_become_a_production,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

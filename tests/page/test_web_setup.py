@@ -17,9 +17,11 @@ from keeper_screens import PASSWORD, compare_fingerprint, name_and_add, server
 from laptop import Laptop, Skip, run_cases
 from setup_cast import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
 from setup_screens import FILM_PASSPHRASE, Director, Effort
+from short_form import SHORT_FORM
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
-TRUSTEES = ("Ana", "Bahar", "Camille", "Dalia", "Emil")
+TRUSTEES = ("Ana", "Bahar", "Camille", *(() if SHORT_FORM else ("Dalia", "Emil")))
+QUORUM = 2 if SHORT_FORM else 3
 
 
 def saved_mail(file: pathlib.Path) -> pathlib.Path:
@@ -55,12 +57,12 @@ def add_keepers(director: Director, top: pathlib.Path, stack: contextlib.ExitSta
     director.user.select("need", "2")
     director.answer("setup-rules")
     director.user.reads("restore the film: any 2 of 5")
-    director.user.reads("unlock the film: any 3 of 5")
+    director.user.reads(f"unlock the film: any {QUORUM} of {len(TRUSTEES)}")
     assert "would survive each of these raids" in director.user.text(), director.user.text()
 
 
 def invite(director: Director, editor: Editor, trustees: list[Trustee]) -> None:
-    """One call for each person. The kit has to wait for the third trustee."""
+    """One call for each person. The kit has to wait for a quorum of trustees."""
     assert director.rows()["person-Ana"] == "wait-editor"
     invitation = director.send("person-Ed")
     request = editor.join(invitation, director.call("Ed"))
@@ -72,10 +74,11 @@ def invite(director: Director, editor: Editor, trustees: list[Trustee]) -> None:
         codes = director.call(trustee.called, "setup-call-trustee")
         replies.append(trustee.accept_and_approve(invitation, codes))
         director.user.click("same")
-    assert set(director.take(replies[0], saved_mail(replies[1]))) == {"acceptance", "answer"}
+    too_few = [*replies[:QUORUM - 2], saved_mail(replies[QUORUM - 2])]
+    assert set(director.take(*too_few)) == {"acceptance", "answer"}
     assert set(director.take(replies[0])) == {"again"}
     assert director.rows()["person-Sam"] == "wait-kit"
-    director.take(*replies[2:])
+    director.take(*replies[QUORUM - 1:])
     director.at("checklist", "checklist-replies")
 
 
@@ -109,7 +112,7 @@ def finish(director: Director, laptop: Laptop) -> pathlib.Path:
     return kit
 
 
-def five_trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
+def trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
     """Nobody types a command, except the operators of the three servers."""
     if why := app.missing():
         raise Skip(why)
@@ -133,9 +136,9 @@ def five_trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> No
         trustees = [Trustee(browser, name, director.send(f"person-{name}"), effort)
                     for name in TRUSTEES]
         contacts = [one.make_contact() for one in (editor, *trustees)]
-        assert len({file.name for file in contacts}) == 6
+        assert len({file.name for file in contacts}) == len(TRUSTEES) + 1
         assert director.take(saved_mail(contacts[1])) == ["contact"]
-        assert director.take(*contacts) == ["contact", "again", *["contact"] * 4]
+        assert director.take(*contacts) == ["contact", "again", *["contact"] * (len(TRUSTEES) - 1)]
         add_keepers(director, laptop.top, stack)
 
         rows = director.rows()
@@ -224,8 +227,12 @@ def a_director_alone_needs_no_call(laptop: Laptop) -> None:
 
 
 if __name__ == "__main__":
-    sys.exit(run_cases("setup", [five_trustees_and_an_editor_get_from_nothing_to_a_card,
-                                 differing_codes_restart_a_setup_with_one_person_abroad,
-                                 a_director_alone_needs_no_call,
-                                 every_screen_fits_and_speaks_every_language,
-                                 axe_finds_nothing_on_any_screen]))
+    sys.exit(run_cases("setup", [
+        trustees_and_an_editor_get_from_nothing_to_a_card,
+        differing_codes_restart_a_setup_with_one_person_abroad,
+        a_director_alone_needs_no_call,
+        every_screen_fits_and_speaks_every_language,
+        axe_finds_nothing_on_any_screen
+    ], short=[
+        trustees_and_an_editor_get_from_nothing_to_a_card,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

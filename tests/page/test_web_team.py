@@ -235,4 +235,7 @@ if __name__ == "__main__":
     sys.exit(run_cases("team", [
         two_people_of_one_name_are_invited_and_one_is_seized, kits_are_made_used_and_revoked,
         trustees_approve_and_replace, a_server_is_added_and_gets_new_credentials,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
+    ], short=[
+        two_people_of_one_name_are_invited_and_one_is_seized, trustees_approve_and_replace,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

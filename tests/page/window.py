@@ -15,11 +15,14 @@ from typing import Any
 
 from browser import Browser
 from laptop import Laptop, Skip, until
+from short_form import SHORT_FORM
 
 AXE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "axe.min.js")  # tools/axe.sh
 LOOKED: dict[str, list[str]] = {}  # by screen: what is wrong with it
 AXED: dict[str, list[str]] = {}  # ... and what axe-core has found
 AXE_VIEWS = (("fa", 390), ("en", 1300))  # both directions and both widths; each run is slow
+LANGUAGES = ("fa",) if SHORT_FORM else ("fa", "ar", "fr", "en")
+WIDTHS = (390,) if SHORT_FORM else (390, 1300)
 # Sentences of ours that have stayed English: names, and what the command said, are marked.
 ENGLISH = r"""[...document.querySelectorAll("body *:not(script, option)")]
     .filter((one) => !one.closest("bdi, [lang=en]")).flatMap((one) => [...one.childNodes])
@@ -113,16 +116,16 @@ class Screens(Browser):
         self.run(f"part('languages').value = '{language}'; part('languages').onchange()")
 
     def look(self, screen: str) -> None:
-        """At this screen, narrow and wide, in every language."""
+        """At this screen, narrow and wide, in every language. It ends wide and in English."""
         if AXE.exists() and self.run("typeof axe") == "undefined":
             self.run(AXE.read_text("utf-8"))
         wrong = LOOKED.setdefault(screen, [])
-        for language in ("fa", "ar", "fr", "en"):
+        for language in LANGUAGES:
             self.speak(language)
             if language in ("fa", "ar"):
                 wrong += [f"{language}: {text}" for text in self.run(ENGLISH)]
                 assert self.run("document.dir") == "rtl"
-            for width in (390, 1300):
+            for width in WIDTHS:
                 self.size(width)
                 if self.run("((page) => page.scrollWidth > page.clientWidth)"
                             "(document.documentElement)"):
@@ -135,6 +138,9 @@ class Screens(Browser):
                 if "SL_PICTURES" in os.environ:
                     self.picture(pathlib.Path(os.environ["SL_PICTURES"],
                                               f"{screen}-{language}-{width}.png"))
+        if SHORT_FORM:
+            self.speak("en")
+            self.size(1300)
         wrong += [one for one in self.complaints if "Failed to load resource" not in one]
 
 
@@ -186,7 +192,7 @@ def every_screen_fits_and_speaks_every_language(_: Laptop) -> None:
 
 
 def axe_finds_nothing_on_any_screen(_: Laptop) -> None:
-    """In Persian at 390 pixels, and in English at 1300."""
+    """In Persian at 390 pixels, and in the long form also in English at 1300."""
     if not AXED:
         raise Skip("no axe-core is here (tools/axe.sh), or no screen was shown")
     assert not any(AXED.values()), {name: what for name, what in AXED.items() if what}
