@@ -326,7 +326,7 @@ def ask(world: World, method: str, target: str, token: str | None = None,
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     port = int((world.top / "srv/port").read_text())
-    line = http.client.HTTPSConnection("127.0.0.1", port, timeout=20, context=context)
+    line = http.client.HTTPSConnection("127.0.0.1", port, timeout=120, context=context)
     line.request(method, target, body, {"Authorization": f"Bearer {token}"} if token else {})
     answer = line.getresponse()
     said = answer.status, answer.read()

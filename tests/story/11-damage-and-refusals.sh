@@ -154,14 +154,15 @@ small_disk() { # a limit on file size stands for a disk that fills
 }
 that "seal__leaves_no_part_where_the_disk_fills" small_disk
 
+catches_term() { grep -q '^SigCgt:.*[4-7c-f]...$' "/proc/$1/status"; }
 interrupted() { # SIGNAL
     mkfifo pipe 2>/dev/null
-    sleep 30 >pipe &
+    sleep 600 >pipe &
     holder=$!
     # under nohup a hang-up would be ignored from the start, and stays so by intent
     env --default-signal=HUP,INT "$SAFELIGHT" seal -r "$ana" -o stopped pipe 2>.e &
     ours=$!
-    sleep 1
+    wait_until $ours catches_term $ours && sleep 1 # by then it waits at the pipe
     kill -s "$1" $ours
     wait $ours
     rc=$?

@@ -101,7 +101,7 @@ stopped() { # a rehearsal of a large card is asked to stop
     clip big/A001.MXF 400 || return 1
     "$SAFELIGHT" --progress none rehearse --dir stop --card big >.heard 2>&1 </dev/null &
     child=$!
-    sleep 1
+    wait_until $child test -d stop/keepers
     kill -TERM $child
     wait $child
     is $? 130 && test ! -e stop

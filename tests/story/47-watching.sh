@@ -84,7 +84,7 @@ that "send__gives_both_what_waited" leaves 0 abroad send
 
 # --- signals, with standard error in a file. Asked and stopped as soon as something was counted.
 counted() { # FILE: until it says that a part of the card has left
-    for _ in $(seq 600); do
+    for _ in $(seq 2400); do
         grep -q '"task":"offload","done_bytes":[1-9]' "$1" 2>/dev/null && return 0
         sleep 0.05
     done

@@ -121,7 +121,7 @@ list a.mov 214748364800 "<md5>00000000000000000000000000000000</md5>" >disk/1.mh
 ends_with_130() {
     "$SAFELIGHT" --json --progress json mhl verify disk >json 2>lines &
     child=$!
-    for _ in $(seq 150); do
+    for _ in $(seq 600); do
         grep -q '"done_bytes":[1-9]' lines && break
         sleep 0.2
     done

@@ -103,7 +103,7 @@ authorities() { # NAME[=FAULT]...
     rm -rf tsa && mkdir tsa && rm -f .hold && mkfifo .hold
     python3 "$SL_SOURCE/tests/servers/authority.py" "$work/tsa" "$@" <.hold >.authorities 2>&1 &
     exec 9>.hold
-    for _ in $(seq 200); do
+    for _ in $(seq 1200); do
         [ -e tsa/authorities ] && cp tsa/authorities abroad/authorities && return 0
         sleep 0.1
     done

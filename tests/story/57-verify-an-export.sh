@@ -30,6 +30,7 @@ that "two_statements__are_dated_and_exported" exports
 exec 9>&-
 that "  and_a_clock_can_be_set_ahead" calendar
 
+use_seed 3161
 for group in genuine seeded names moves replies authorities roots; do
     that "both_verifiers__agree_on_$group" \
         python3 "$SL_SOURCE/tests/story/altered_exports.py" $group

@@ -11,6 +11,7 @@ for tool in ffmpeg ffprobe python3; do
     command -v $tool >/dev/null || no_story "$tool is not installed"
 done
 
+use_seed 1
 mounted=""
 leave() { # whatever happens, nothing stays mounted
     [ -z "$mounted" ] || kill "$mounted" 2>/dev/null
@@ -26,7 +27,7 @@ look_at() {
     : >.look # the mount may empty it only after we have read what the last one said
     "$SAFELIGHT" --home "$work/abroad" "$@" mount "$work/look" >.look 2>&1 </dev/null &
     mounted=$!
-    for _ in $(seq 300); do
+    for _ in $(seq 1200); do
         ! grep -q "is mounted (" .look || return 0 # a dead mount has its folders for a while
         kill -0 "$mounted" 2>/dev/null || break
         sleep 0.1
@@ -54,6 +55,7 @@ import os, random, sys
 card, look = (os.open(name, os.O_RDONLY) for name in sys.argv[1:3])
 size = os.fstat(card).st_size
 assert os.fstat(look).st_size == size
+random.seed(int(os.environ["SL_SEED"]))
 for _ in range(int(sys.argv[3])):
     at, count = random.randrange(size), random.choice((1, 4096, 65536, 300000))
     if os.pread(look, count, at) != os.pread(card, count, at):
@@ -154,11 +156,10 @@ that "  and_the_next_mount_mends_it" look_at --low-memory
 that "  to_the_last_byte" same_places CLIP/C0001.MP4 50
 that "ctrl_c__ends_it" ends INT 0
 
-# The middle of a clip: the same pack of most keepers, by the time at which they got it.
-for n in 3 4 5; do
-    find "keepers/$n" -path '*/f/*' -type f -printf '%T@ %p\n' | sort -n | sed -n 's/^[^ ]* //;4p' |
-        xargs rm
-done
+# The middle of a clip: keepers receive packs in no fixed order, so only one of them picks the pack.
+find keepers/3 -path '*/f/*' -type f -delete
+find keepers/4 -path '*/f/*' -type f -printf '%T@ %p\n' | sort -n | sed -n 's/^[^ ]* //;4p' |
+    xargs rm
 that "mount__shows_a_clip_with_a_lost_middle" look_at
 that "  an_error_there_and_the_rest_is_right" partly
 that "  and_says_so" grep "cannot be read now" .look

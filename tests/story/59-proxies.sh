@@ -77,7 +77,7 @@ making() {
     : >.heard
     on_set offload sony --to camera --roll A001 --proxies >.heard 2>&1 </dev/null &
     pid=$!
-    left=400
+    left=2400
     until grep -q 'has been read. Proxy clips to generate' .heard; do
         left=$((left - 1))
         [ "$left" -gt 0 ] && kill -0 "$pid" || return 1

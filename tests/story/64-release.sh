@@ -158,7 +158,7 @@ befalls() { # NAME CODE TEXT COMMAND: in a copy of the folder
     that "release_check__of_$1" fails "$2" "$3" check way --voice $filed
 }
 befalls a_film_with_one_other_byte 4 "film/night.mp4 differs from the signed file: get a new copy" \
-    'printf x | dd of=film/night.mp4 bs=1 seek=2000000 conv=notrunc 2>/dev/null'
+    'flip film/night.mp4 2000000'
 befalls a_missing_film 4 "film/night.mp4 is missing: get a copy of it" 'rm film/night.mp4'
 # RELEASE-5
 befalls a_link_in_its_place 4 "film/night.mp4 is missing: get a copy of it" \

@@ -17,8 +17,9 @@ daemons() {
 sshd() { sh "$servers/sshd.sh" "$1" "$work/srv/sftp" >>.servers 2>&1; }
 trap 'daemons stop; sshd stop; tidy' EXIT
 
-# --- kills: at other moments with another SL_STORY_SEED, sooner where the machine is fast
-seed=${SL_STORY_SEED:-17}
+# --- kills: at other moments with another SL_SEED, sooner where the machine is fast
+use_seed 17
+seed=$((SL_SEED % 2147483648))
 pace=1 # milliseconds that the making of a card takes here
 kills=0
 before="already written by an earlier run\|is already a key folder of production"
@@ -147,7 +148,7 @@ as_fast() { # as this machine makes the cards of four people
     cast ana bo cy && pace=$((($(date +%s%N) - began) / 4000000))
 }
 that "the_story__sees_how_fast_it_is" as_fast
-echo "# SL_STORY_SEED=$seed; a card takes $pace ms"
+echo "# a card takes $pace ms"
 small_card card
 mkdir srv keepers/1 keepers/2 keepers/3 keepers/4
 set --

@@ -99,7 +99,7 @@ mkdir tsa && mkfifo .hold
 python3 "$SL_SOURCE/tests/servers/authority.py" "$work/tsa" berg tal <.hold >.authorities 2>&1 &
 exec 9>.hold
 dates() {
-    for _ in $(seq 200); do [ -e tsa/authorities ] || sleep 0.1; done
+    for _ in $(seq 1200); do [ -e tsa/authorities ] || sleep 0.1; done
     cp tsa/authorities friend/.local/share/safelight/ && types "record date"
 }
 that "record_date__dates_it" dates

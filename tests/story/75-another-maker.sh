@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/calendar.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 invited() {
@@ -18,7 +19,7 @@ that "late__has_a_card" as late person new --name Late --out cards/late.card --n
 that "invite__of_who_accepts_much_later" as maker invite cards/late.card
 
 # --- in strange hands
-sleep 1 # its words are the newest: dates have seconds
+a_second_later # its words are the newest: dates have seconds
 that "thief__takes_the_editors_key_back" as maker person revoke ed
 that "thief__lets_somebody_in" as thief person new --name Spy --out cards/spy.card --no-passphrase
 that "thief__invites_them" as maker invite cards/spy.card

@@ -7,6 +7,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/calendar.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$1" "$work/srv/$2" >>.servers 2>&1; }
@@ -49,7 +50,7 @@ mv homes/maker homes/taken-maker # the maker fled without it
 mv homes/cy homes/taken-cy
 
 # --- in strange hands
-sleep 1 # its words are the newest: dates have seconds
+a_second_later # its words are the newest: dates have seconds
 that "thief__takes_the_editors_key_back" as taken-maker person revoke ed
 that "thief__takes_the_directors_key_back" as taken-maker person revoke director
 that "thief__has_a_friend" as spy person new --name Spy --out cards/spy.card --no-passphrase

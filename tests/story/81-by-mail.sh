@@ -7,6 +7,7 @@
 . "$SL_SOURCE/tests/story/people.sh"
 . "$SL_SOURCE/tests/story/votes.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
+first_year=$(date -u +%Y) # the year may end during the story
 
 # far WHO ARGUMENT...: as that person, with every keeper out of reach; the JSON is in .json
 far() {
@@ -65,7 +66,7 @@ that "dry_run__stores_nothing" gives source none far ana mail
 no_names() { ! grep -aq 'camera\|zubeida\|the cut\|SLMAIL\|SLENTRY' "$1"; }
 that "a_journal_file__shows_no_name" no_names journal1 # MAIL-1
 that "requests__lists_the_request" gives reason "the cut" far cy requests
-dated() { far cy requests 2>.err && grep -q "$(date -u +%Y)-..-.." .err; }
+dated() { far cy requests 2>.err && grep -qE "($first_year|$(date -u +%Y))-..-.." .err; }
 that "requests__says_the_day_of_the_newest_entry" dated
 that "ls__does_not_take_the_file_for_the_whole_journal" gives exit 6 far cy ls
 that "approve__dry_run_shows_the_request" gives reason "the cut" far bo approve "$request" --dry-run

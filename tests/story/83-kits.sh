@@ -152,12 +152,13 @@ that "nobody__is_accused_of_a_kill" nobody_accused
 clip two/longer.MXF 20
 unfinished() { [ "$(files_of homes/cap -name '*.state')" != "$1" ]; }
 states=$(files_of homes/cap -name '*.state')
-begin_one() { # killed until something is left to be gone on with
-    for after in 0.2 0.4 0.6 0.8; do
-        killed $after "$1"
-        unfinished "$states" && return 0
-    done
-    return 1
+begin_one() { # killed as soon as something is left to be gone on with
+    "$SAFELIGHT" --home "$work/homes/cap" offload two --kit cam.kit --to camera --roll "$1" \
+        >.heard 2>&1 </dev/null &
+    child=$!
+    wait_until $child unfinished "$states" && kill -KILL $child
+    wait $child 2>/dev/null
+    unfinished "$states"
 }
 if begin_one F001; then
     that "forget__when_dry_drops_nothing" kit cap offload --forget F001 --dry-run

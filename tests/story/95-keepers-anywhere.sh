@@ -180,7 +180,7 @@ seen_as_files() { # also where a part of a shard is all that is asked for
     mkdir look
     "$SAFELIGHT" --home "$work/abroad" mount look >looked 2>&1 </dev/null &
     looking=$!
-    for _ in $(seq 100); do
+    for _ in $(seq 600); do
         [ ! -d look/camera ] || break
         sleep 0.2
     done

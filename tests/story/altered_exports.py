@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Alters copies of the exports of 57-verify-an-export.sh, and runs both verifiers on them.
 
-usage: altered_exports.py GROUP        in that story's folder; SEED chooses other alterations
+usage: altered_exports.py GROUP        in that story's folder; SL_SEED chooses other alterations
 """
 import json
 import os
@@ -99,7 +99,7 @@ def genuine() -> None:
 
 def seeded() -> None:
     """Every signed file of both exports is altered; the slower script sees one change in four."""
-    seed = int(os.environ.get("SEED", "3161"))
+    seed = int(os.environ["SL_SEED"])
     draw, count = random.Random(seed), 0
     for export in ("court", "fund"):
         for path in sorted((WORK / export).glob("*/**/*.*")):

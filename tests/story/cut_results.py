@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every clip of a cut is restored, or named as missing. Prints TAP.
 
-usage: cut_results.py SAFELIGHT [SEED]
+usage: cut_results.py SAFELIGHT        SL_SEED chooses other random cuts
 """
 import json
 import os
@@ -18,7 +18,7 @@ import unicodedata
 from cut_files import WRITERS, event, fcp7, fcpxml
 
 PROGRAM = os.path.abspath(sys.argv[1])
-SEED = int(sys.argv[2]) if len(sys.argv) > 2 else 1
+SEED = int(os.environ.get("SL_SEED", "1"))
 OUT = pathlib.Path("out")
 ROLLS = {
     "A001": ["CLIP/C0001.MP4", "CLIP/C0002.MP4", "CLIP/C0003.THM", "CLIP/C0004.WAV",
@@ -182,7 +182,7 @@ def main() -> int:
              the_list_is_complete_in_every_mode, each_cut_file_is_accounted_for,
              a_bad_cut_is_refused_with_advice]
     failed = 0
-    print(f"1..{len(cases)}\n# seed {SEED}")
+    print(f"1..{len(cases)}\n# SL_SEED={SEED}")
     with tempfile.TemporaryDirectory() as top:
         os.chdir(top)
         for keeper in "ab":

@@ -60,6 +60,27 @@ long_form() { # fails in the short form of a story: see tests/slow.txt
     [ "${SL_SHORT:-}" != 1 ]
 }
 
+use_seed() { # DEFAULT: prints and exports SL_SEED, the seed of a story's random choices
+    export SL_SEED="${SL_SEED:-$1}"
+    case $SL_SEED in
+    0* | *[!0-9]*)
+        echo "Bail out! SL_SEED must be a whole number above 0"
+        exit 1
+        ;;
+    esac
+    echo "# SL_SEED=$SL_SEED"
+}
+
+wait_until() { # PID COMMAND...: until the command succeeds; fails if the process ends or hangs
+    awaited=$1 polls=12000
+    shift
+    until "$@"; do
+        polls=$((polls - 1))
+        [ $polls -gt 0 ] && kill -0 "$awaited" 2>/dev/null || return 1
+        sleep 0.01
+    done
+}
+
 the_end() {
     echo "1..$number"
     exit $failed
