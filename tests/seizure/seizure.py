@@ -2,7 +2,7 @@
 """What the stories of a seizure call (tests/story/70-*, 71-*). Each verb leaves with 0 when all is
 as it must be, with 1 and one line for every fault when not, with 77 when it may not look.
 
-  cards [--petty] DIR              DIR/long and DIR/wide, or DIR/petty, made of canaries
+  cards [--petty | --wide] DIR     DIR/long and DIR/wide, or the one named, made of canaries
   few [--other] DIR                a card of three clips; of the other locker, in rows.py's words
   controls DIR                     every form in files and names, in memory: must be found
   until N [--stop] -- COMMAND...   killed, or left stopped, when N new entries lie at the keepers
@@ -38,8 +38,9 @@ def make_cards(words):
     if words.petty:
         cards.wide_card(top / "petty", PETTY_CLIPS, PETTY_BYTES, cards.SOUGHT)
         return []
-    for name, card in (("long", cards.long_card(top / "long", LONG_MIB)),
-                       ("wide", cards.wide_card(top / "wide", WIDE_CLIPS, WIDE_BYTES))):
+    made = {} if words.wide else {"long": cards.long_card(top / "long", LONG_MIB)}
+    made["wide"] = cards.wide_card(top / "wide", WIDE_CLIPS, WIDE_BYTES)
+    for name, card in made.items():
         facts = {"bytes": card.bytes, "ends": card.ends,
                  "part": WIDE_PART if name == "wide" else card.bytes}
         (top / f"{name}.json").write_text(json.dumps(facts))
@@ -209,7 +210,8 @@ def watch_offload(words):
     earlier = reader.pack_keys() if words.row else []
     limits = watch.Limits(mine.need, Facts(words.facts))
     w = watch.Watch(words.command, words.keepers, limits, forbidden, mine.own_keys(), words.allow)
-    code = w.run(words.looks, words.kill_at)
+    w.at_packs = words.at_packs
+    code = w.run(len(w.at_packs) or words.looks, words.kill_at)
     yield from w.all_faults()
     care = pathlib.Path(words.care)
     yield from session_faults(w.kept, words.keepers, words.program, care)
@@ -236,6 +238,7 @@ def main():
         v.add_argument("dir")
         v.add_argument("--memory", action="store_true")
         v.add_argument("--petty", action="store_true")
+        v.add_argument("--wide", action="store_true")
         v.set_defaults(do=do)
     v = verbs.add_parser("few")
     v.add_argument("dir")
@@ -263,6 +266,7 @@ def main():
     v.add_argument("--allow", default="")
     v.add_argument("--looks", type=int, default=60)
     v.add_argument("--least", type=int, default=40)
+    v.add_argument("--at-packs", type=int, nargs="+", default=[]) # in place of --looks
     v.add_argument("--kill-at", type=int)
     v.add_argument("command", nargs="+")
     v.set_defaults(do=watch_offload)

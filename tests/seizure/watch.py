@@ -107,6 +107,7 @@ class Watch:
         self.command, self.keepers, self.limits = command, keepers, limits
         self.forbidden, self.guarded, self.allowed = forbidden, guarded, allowed
         self.looks, self.faults = 0, []
+        self.at_packs = []               # if given: one look at each of these numbers of packs
         self.torn = []                   # where pieces of canaries lay, of each look that saw some
         self.names = []                  # (entries so far, of how many folders, fault)
         self.most = collections.Counter()
@@ -139,7 +140,10 @@ class Watch:
         then the names of one folder are at hand again."""
         slips = count_objects(self.keepers)[1] - self.before[1]
         yield from self.faults
-        if len(self.torn) * 4 > self.looks: # a packer at work leaves some for a moment
+        if self.at_packs and not any(passed for passed, _ in self.locked):
+            yield "control: no look came after a finished pack"
+        tolerated = self.looks - 1 if self.at_packs else self.looks // 4
+        if len(self.torn) > tolerated: # a packer at work leaves some for a moment
             yield f"pieces of names or content at {len(self.torn)} of {self.looks} looks:"
             yield from self.torn
         yield from (fault for at, folders, fault in self.names if at < slips or folders > 1)
@@ -175,7 +179,8 @@ class Watch:
             if kill_at is not None and now[1] - self.before[1] >= kill_at:
                 child.kill()
                 return
-            if now == last and time.monotonic() < again:
+            early = self.at_packs and now[0] - self.before[0] < self.at_packs[self.looks]
+            if early or now == last and time.monotonic() < again:
                 time.sleep(0.001)
                 continue
             gap = FIRST_GAP if now != last else gap * 4

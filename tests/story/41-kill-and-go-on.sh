@@ -7,7 +7,9 @@
 
 that "the_story__has_a_production" found
 small_card card
-clip card/XDROOT/Clip/A001C009.MXF 180
+mib=180 signals="INT TERM HUP"
+long_form || mib=60 signals=TERM
+clip card/XDROOT/Clip/A001C009.MXF $mib
 
 # killed AFTER SIGNAL COMMAND...: started, and after so many seconds sent the signal; its exit code
 killed() {
@@ -43,7 +45,7 @@ interrupted() { # SIGNAL
     code=$?
     [ $code = 0 ] || is $code 130 || { cat .heard; return 1; }
 }
-for signal in INT TERM HUP; do
+for signal in $signals; do
     that "offload__stops_cleanly_on_SIG$signal" interrupted $signal
     that "offload__completes_what_SIG${signal}_stopped" offload card I$signal
 done

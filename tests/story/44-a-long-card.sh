@@ -5,7 +5,9 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 
-that "the_story__has_a_production" found 3 1 # a part of 64 packs has 268 MB then
+keepers=3
+long_form || keepers=2
+that "the_story__has_a_production" found $keepers 1 # a part of 64 packs has 268 MB then
 small_card card
 clip card/XDROOT/Clip/A001C003.MXF 350
 free=$(df -PB1 "$work" | awk 'NR == 2 { print $4 }')
@@ -16,7 +18,7 @@ before=$(slips)
 # the program itself, not the function: the signal must hit it, not a shell in front of it
 "$SAFELIGHT" --home "$work/on-set" offload card --to camera --roll A001 >.heard 2>&1 </dev/null &
 child=$!
-for _ in $(seq 1 600); do # the session's first entry, and the first part's
+for _ in $(seq 1 3000); do # the session's first entry, and the first part's
     [ "$(slips)" -ge $((before + 2)) ] && break
     sleep 0.1
 done
@@ -33,8 +35,9 @@ print(v)
 assert v["safe"] and v["resumed_bytes"] > 250_000_000 and v["parts"] >= 2'
 }
 that "offload__goes_on_where_it_was_killed" goes_on
-mv keepers/2 keepers/3 .
+mv keepers/[23] .
 that "restore__brings_a_file_back_that_two_sessions_wrote" comes_back card back
+long_form || the_end
 restore_killed() {
     for after in 0.3 0.6 0.9; do
         "$SAFELIGHT" --home "$work/abroad" restore camera/A001 "$work/back-2" >.heard 2>&1 &

@@ -33,6 +33,14 @@ journeys() { # journeys KEEPERS NEED MIB [OPTION]
     mkdir keepers/new
     that "${film}__fills_one_keeper_more" below "$@" keeper add "new=$work/keepers/new,device=new"
 }
+if ! long_form; then # each bound once, with a card that exceeds it
+    that "any_3_of_5_below_128__has_a_production" found 5 3
+    that "any_3_of_5_below_128__offloads" below 128 offload card --to camera --roll A001
+    that "any_3_of_5_below_128__restores" below 128 restore camera/A001 back
+    truncate -s 72M card/footage.bin
+    journeys 5 3 64 --low-memory
+    the_end
+fi
 journeys 5 3 128
 journeys 5 3 64 --low-memory
 journeys 16 8 128

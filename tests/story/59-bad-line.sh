@@ -20,7 +20,7 @@ export SAFELIGHT
 there() { find far/root -path '*/f/*' -type f -size 4096k | wc -l; }
 until_more_than() { # COUNT: objects are there
     tries=0
-    until [ "$(there)" -gt "$1" ] || [ "$tries" -ge 600 ]; do
+    until [ "$(there)" -gt "$1" ] || [ "$tries" -ge 1800 ]; do
         sleep 0.1
         tries=$((tries + 1))
     done
@@ -44,7 +44,9 @@ founds() {
 keep start far || no_story "no daemon here"
 that "the_story__has_a_line" line
 that "the_story__has_a_production" founds
-mkdir -p card/CLIP && head -c 50000000 /dev/urandom >card/CLIP/a.mov
+bytes=50000000 packs=6
+long_form || bytes=25000000 packs=3
+mkdir -p card/CLIP && head -c $bytes /dev/urandom >card/CLIP/a.mov
 keep stop far
 that "offload__waits_for_who_is_away" says "far" offload card
 keep start far
@@ -53,7 +55,8 @@ echo 6000000 >line/most # an object and a half
 
 killed() { # after one more object is there
     before=$(there)
-    on_set send --stay >>.sent 2>&1 &
+    # Not through on_set: the signal would kill only the shell that runs the function.
+    "$SAFELIGHT" --home "$work/on-set" send --stay >>.sent 2>&1 &
     pid=$!
     until_more_than "$before"
     more=$?
@@ -62,10 +65,12 @@ killed() { # after one more object is there
     return "$more"
 }
 that "send__brings_something_before_it_is_killed" killed
-that "send__brings_more_after_that" killed
-that "send__brings_more_after_that_too" killed
+if long_form; then
+    that "send__brings_more_after_that" killed
+    that "send__brings_more_after_that_too" killed
+fi
 that "send__goes_on_until_nothing_waits" on_set send --stay
-that "the_keeper__has_all_of_it" test "$(there)" -ge $((probes + 6))
+that "the_keeper__has_all_of_it" test "$(there)" -ge $((probes + packs))
 rm line/most # an offload does not wait for a line that dies under its last words
 that "offload__is_safe_after_that" offload card
 the_end

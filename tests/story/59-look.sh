@@ -175,7 +175,7 @@ frames() {
 }
 if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
     skip "mount__of_many_frames_leaves_16_of_64_mib_to_its_cache" "a sanitizer needs the room"
-else
+elif long_form; then
     that "mount__of_many_frames_leaves_16_of_64_mib_to_its_cache" frames
 fi
 

@@ -75,7 +75,8 @@ that "send__brings_all_of_it" on_set send
 # Killed while one is made: the verdict was spoken, and the same line goes on.
 making() {
     : >.heard
-    on_set offload sony --to camera --roll A001 --proxies >.heard 2>&1 </dev/null &
+    "$SAFELIGHT" --home "$work/on-set" offload sony --to camera --roll A001 --proxies \
+        >.heard 2>&1 </dev/null &
     pid=$!
     left=2400
     until grep -q 'has been read. Proxy clips to generate' .heard; do

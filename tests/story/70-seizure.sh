@@ -36,13 +36,17 @@ no_traces() { ask traces --clip "$clip" one/cap one/keepers; }
 stopped() { until_entries 3 --stop >pid || { cat pid .log; return 1; }; }
 that "offload__is_stopped_half_way" stopped
 that "seizure__finds_nothing_on_disk_while_it_runs" nothing_there
-that "state__opens_with_the_whole_card_only_while_it_runs" whole_card_only
+if long_form; then
+    that "state__opens_with_the_whole_card_only_while_it_runs" whole_card_only
+fi
 kill -KILL "$(cat pid)"
 killed() { until_entries 2 || { cat .log; return 1; }; }
 that "offload__is_killed_half_way" killed
 that "seizure__finds_nothing_on_disk_after_a_kill" nothing_there
 that "state__opens_with_the_whole_card_only_after_a_kill" whole_card_only
-that "clip__leaves_no_trace_after_a_kill" no_traces
+if long_form; then
+    that "clip__leaves_no_trace_after_a_kill" no_traces
+fi
 
 # The program itself, asked with the card but one file, says to the machine that was seized what it
 # says to one that never saw the card. That some other card has the roll's name it says whatever
@@ -63,12 +67,12 @@ same_words() {
     cp -a one/cap seized && mkdir fresh && told_by seized && told_by fresh &&
         diff .told-seized .told-fresh
 }
-that "offload__does_not_tell_a_lesser_card_from_a_new_one" same_words
+long_form && that "offload__does_not_tell_a_lesser_card_from_a_new_one" same_words
 any_card() {
     cp -a one/cap asked && mkdir any && echo any >any/card && told_by asked any &&
         grep -q "$in_use" .json-asked && grep -q "$in_use" .json-seized
 }
-that "offload__says_of_any_card_that_the_name_is_in_use" any_card
+long_form && that "offload__says_of_any_card_that_the_name_is_in_use" any_card
 
 goes_on() {
     sent one one/cap "$card" --json >.json 2>.heard || { cat .heard; return 1; }
@@ -86,6 +90,7 @@ planted() { # the search for traces finds one
         says "sha256 of the clip: " ask traces --clip "$clip" planted/raw
 }
 that "clip__is_found_where_its_hash_was_left" planted
+long_form || the_end
 
 # Two machines sent cards of one walk, of which only this one clip is equal.
 other_card() {

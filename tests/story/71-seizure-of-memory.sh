@@ -8,13 +8,16 @@
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/canaries.sh"
 [ "$(id -u)" = 0 ] || no_story "reading another program's memory takes root"
+long_form || cheap_scrypt
 
 seizure controls --memory controls >.said 2>&1
 code=$?
 [ $code = 77 ] && no_story "memory may not be read here: $(cat .said)"
 told $code "search__finds_every_form_in_memory"
 that "the_story__has_a_production_and_a_kit" founded_in one
-that "the_story__has_cards_of_canaries" seizure cards cards
+only=""
+long_form || only=--wide
+that "the_story__has_cards_of_canaries" seizure cards $only cards
 
 image() { # the capture machine's home on a disk of its own
     truncate -s 256M disk.img && mkfs.ext4 -q -E lazy_itable_init=0 disk.img &&
@@ -37,15 +40,22 @@ opens() {
 }
 that "an_editor__has_the_locker" opens
 
+looks="--looks 14 --least 9"
+long_form || looks="--at-packs 3 11 13 --least 3"
 watched() { # CARD [--row]: allowed are names from the command line and of the keepers
     seizure watch --program "$SAFELIGHT" --vault one/cap.kit --passphrase-file passphrase \
         --keepers one/keepers --facts "cards/$1.json" --other one/homes --care care.txt \
         --reader one/homes/ed ${2:+"$2"} \
-        --allow KLR --looks 14 --least 9 \
+        --allow KLR $looks \
         -- "$SAFELIGHT" --home one/cap --passphrase-file passphrase \
         --progress none offload "cards/$1" --kit one/cap.kit --to "$locker" --roll "$roll-$1"
 }
-that "memory__holds_the_packs_under_way_and_nothing_else" watched long
+if long_form; then
+    that "memory__holds_the_packs_under_way_and_nothing_else" watched long
+else # the next case applies the same checks, and looks for the keys of an earlier roll
+    earlier() (roll=$roll-few && seizure few cards/few && sent one one/cap cards/few)
+    that "the_story__has_an_earlier_roll" earlier
+fi
 # And what the row of the threat model says: memory_rows.py.
 that "memory__holds_no_name_of_a_part_that_was_written" watched wide --row
 
@@ -61,6 +71,7 @@ if [ $on_image ]; then
 else
     skip "the_image__holds_nothing_deleted_files_included" "no image can be mounted here"
 fi
+long_form || the_end # 70-seizure.sh searches the keepers
 that "keepers__hold_nothing" seizure clean one/keepers
 
 the_end

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: one production stands on a Ceph cluster, an SFTP server, a WebDAV server, our
 # own daemon and a folder at once; each server is repaired after rot; two of the servers are lost
-# for good, and every byte comes back.
+# for good, and every byte comes back. In the short form s3_fake.py takes the place of Ceph.
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/story/tap.sh
 . "$here/tap.sh"
@@ -44,7 +44,16 @@ spec() { # NAME: as --keeper wants it
     echo "$1=$place,device=$1$labels"
 }
 
-for server in "ceph ceph" "sftp sshd" "dav apache" "keep keep"; do
+fake_s3() { # it ends with this script, or when srv/ceph/stop exists
+    mkdir -p srv/ceph
+    python3 "$SL_SOURCE/tests/keeper/s3_fake.py" "$work/srv/ceph" >srv/ceph.log 2>&1 &
+    fake=$!
+    wait_until $fake test -s srv/ceph/port || return 1
+    echo "s3://127.0.0.1:$(cat srv/ceph/port)/films" >srv/ceph/url
+    (umask 077 && printf 'access-key=a\nsecret-key=b\n' >srv/ceph/keeper.access)
+}
+if long_form; then up ceph ceph; else fake_s3; fi || no_story_failed=1
+for server in "sftp sshd" "dav apache" "keep keep"; do
     # shellcheck disable=SC2086 # two words
     up $server || no_story_failed=1
 done
@@ -172,8 +181,10 @@ journeys_below() { # MIB [OPTION]
 if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
     skip memory__stays_below_its_bounds "a sanitizer needs the room"
 else
-    mkdir large && head -c 160M /dev/urandom >large/footage.bin
-    that memory__stays_below_128 journeys_below 128
+    size=160M
+    long_form || size=72M
+    mkdir large && head -c $size /dev/urandom >large/footage.bin
+    long_form && that memory__stays_below_128 journeys_below 128
     that memory__stays_below_64 journeys_below 64 --low-memory
 fi
 seen_as_files() { # also where a part of a shard is all that is asked for
@@ -196,6 +207,7 @@ else
 fi
 
 lose_two() {
+    long_form || { : >srv/ceph/stop && wait $fake; } || return 1
     down ceph && down dav && rm -rf srv/ceph/* srv/dav/*
 }
 that two_servers__are_lost_for_good lose_two
