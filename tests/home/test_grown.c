@@ -5,6 +5,8 @@
  */
 #include "home/proxy_state.h"
 
+#include <time.h>
+
 #include "home/a_home.h"
 
 static const uint8_t ONE[SL_SHA256_BYTES] = { 1 }, OTHER[SL_SHA256_BYTES] = { 2 };
@@ -39,7 +41,8 @@ static void grown__goes_when_nobody_comes_back(void)
     CHECK_EQ(sl_grown_put(home, vault, OTHER, locker, "A002", sl_view_of("y"), NULL), SL_OK);
     CHECK_EQ(sl_grown_get(home, vault, ONE, locker, "A001", &got, NULL), SL_OK);
     os_fault_seed(&later, 1);
-    atomic_store(&later.now_ns, UINT64_C(5000) * 86400u * UINT64_C(1000000000)); /* days */
+    const uint64_t in_ten_years = (uint64_t)time(NULL) + UINT64_C(3650) * 86400;
+    atomic_store(&later.now_ns, (in_ten_years - FAULT_EPOCH) * UINT64_C(1000000000));
     CHECK_EQ(sl_home_open(&later.os, dir, false, &then, NULL), SL_OK);
     CHECK_EQ(sl_grown_put(then, vault, OTHER, locker, "A002", sl_view_of("z"), NULL), SL_OK);
     CHECK_EQ(sl_grown_get(home, vault, ONE, locker, "A001", &got, NULL), SL_E_MISSING);
