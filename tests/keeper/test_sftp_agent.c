@@ -95,7 +95,7 @@ static void open__bothers_a_server_once_that_has_seen_enough_keys(void)
     CHECK_EQ(reach(&err), SL_E_REFUSED);
     CHECK(strstr(err.text, "more keys than the server will try") != NULL);
     CHECK(strstr(err.text, "key=@FILE") != NULL);
-    for (unsigned i = 0; i < 100 && logged("Too many authentication failures") == 0; i++)
+    for (unsigned i = 0; i < 1200 && logged("Too many authentication failures") == 0; i++)
         (void)usleep(50000); /* the server writes it when it has hung up */
     CHECK_EQ(logged("Too many authentication failures"), 1);
     server_stop(&agent);

@@ -15,7 +15,8 @@ same whatever is asked:
 /ok/N             200 and N bytes: byte I is I % 251; a body sent is read first
 /status/CODE      that status and a line of text
 /echo             200 and what was asked: the request line, headers, "body SHA256 BYTES"
-/count            200 and "connections N" and "PATH N" for each path asked so far
+/count            200 and "connections N", "poured MIB" (sent of endless answers), and
+                  "PATH N" for each path asked so far
 /busy/N/S         503 with Retry-After: S (or CODE as 4th part) the first N times, then like /echo
 /drop/N           closes without an answer the first N times, then like /echo
 /endless          200 without a length, and a body without an end; /endless-chunked likewise
@@ -52,6 +53,7 @@ BLOCK = bytes(i % 251 for i in range(251 * 260))
 lock = threading.Lock()
 seen = {}
 connections = 0
+poured = 0
 
 
 def times(path):
@@ -104,9 +106,12 @@ def echo(conn, asked):
 
 
 def pour(conn, first, block):
+    global poured
     conn.sendall(first)
     while True:
         conn.sendall(block)
+        with lock:
+            poured += len(block)
 
 
 def drip(conn, first, pieces, every_ms):
@@ -160,7 +165,8 @@ def behave_well(conn, asked, kind, rest):
         return echo(conn, asked)
     if kind == "count":
         with lock:
-            text = [f"connections {connections}"] + [f"{p} {n}" for p, n in seen.items()]
+            text = [f"connections {connections}", f"poured {poured >> 20}"]
+            text += [f"{p} {n}" for p, n in seen.items()]
         answer(conn, 200, "\n".join(text).encode())
         return True
     if kind == "busy":

@@ -20,6 +20,8 @@ static const char *at(const char *path)
     return url;
 }
 
+#define POURED_MIB_MAX 128u /* more than the socket buffers hold of an answer that nobody reads */
+
 static unsigned counted(const char *path)
 {
     struct asked got;
@@ -61,10 +63,10 @@ static void body__too_long_is_left_at_once(void)
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         struct asked got;
-        uint64_t began = now_ms();
+        unsigned before = counted("poured");
         CHECK_EQ(ask_with(net_once, (struct sl_net_request){ .url = at(paths[i]) }, &got),
                  SL_E_BROKEN);
-        CHECK(now_ms() - began < 20000);
+        CHECK(counted("poured") - before < POURED_MIB_MAX);
         if (got.rc != SL_E_BROKEN)
             tell(paths[i], &got);
     }
@@ -314,9 +316,9 @@ static void login__by_basic_or_digest(void)
     }
     struct asked got;
     struct sl_net_request q = { .url = at("/basic-big"), .user = user, .password = wrong };
-    uint64_t began = now_ms();
+    unsigned before = counted("poured");
     CHECK(ask_with(net_once, q, &got) == SL_E_BROKEN || got.a.status == 401);
-    CHECK(now_ms() - began < 20000);
+    CHECK(counted("poured") - before < POURED_MIB_MAX);
 }
 
 static void login__of_impossible_words_is_refused(void)

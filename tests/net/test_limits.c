@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What takes too long, in tests' short times: silence, drips, a stop, limits of bytes per second,
- * back-off. Only lower bounds are measured, and an upper one that a dead machine would break.
+ * back-off. Real time is checked against lower bounds only.
  */
 #include "fake/still_clock.h"
 #include "net/world.h"
 
-#define LONG_MS 20000u
+#define HANG_MS (SL_NET_SILENCE_MS * 3 / 4) /* so that the default timeout passes no case */
 
 static struct server bad;
 
@@ -40,7 +40,7 @@ static void silence_and_drips__are_dropped(void)
 {
     static const char *const paths[] = { "/silence", "/silence-body", "/drip-line/100",
                                          "/drip-head/100", "/drip-body/100" };
-    uint64_t late = now_ms() + 3 * LONG_MS; /* an end also where nothing drops it */
+    uint64_t late = 0; /* an end also where nothing drops it */
     struct sl_net_rules rules = {
         .tries = 1, .silence_ms = 1000, .stopped = stop_after, .who = &late
     };
@@ -48,24 +48,41 @@ static void silence_and_drips__are_dropped(void)
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         struct asked got;
         uint64_t began = now_ms();
+        late = began + HANG_MS;
         CHECK_EQ(get(&rules, paths[i], &got), SL_E_RETRY);
-        CHECK(now_ms() - began >= 1000 && now_ms() - began < LONG_MS);
+        CHECK(now_ms() - began >= 1000);
         tell(paths[i], &got);
     }
 }
 
+static struct sl_net *net_in(const struct sl_os *os, const struct sl_net_rules *rules)
+{
+    struct sl_net *net = NULL;
+
+    CHECK_EQ(sl_net_new(os, rules, NULL, &net, NULL), SL_OK);
+    return net;
+}
+
+static bool stop_once_waiting(void *who)
+{
+    return slept_ms > 0 || stop_after(who);
+}
+
+/* The clock moves only in a sleep, so no timeout can end these requests. */
 static void stop__ends_a_wait(void)
 {
     static const char *const paths[] = { "/silence", "/busy/9/60", "/drip-body/100" };
 
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         uint64_t when = now_ms() + 300;
-        struct sl_net_rules rules = { .stopped = stop_after, .who = &when };
-        struct sl_net *net = new_net(&rules, NULL);
+        struct sl_net_rules rules = { .stopped = stop_once_waiting, .who = &when };
+        const struct sl_os os = still_world();
+        struct sl_net *net = net_in(&os, &rules);
         struct asked got;
         (void)ask_with(net, (struct sl_net_request){ .url = at(paths[i]), .again = true }, &got);
         CHECK_EQ(got.rc, SL_E_CANCELLED);
-        CHECK(now_ms() >= when && now_ms() - when < LONG_MS);
+        CHECK(stop_once_waiting(&when));
+        CHECK(slept_ms <= 1000); /* of the 60 s in Retry-After */
         sl_net_free(net);
     }
 }
@@ -97,14 +114,6 @@ static bool was_told(void *who)
 {
     (void)who;
     return heard.times > 0;
-}
-
-static struct sl_net *net_in(const struct sl_os *os, const struct sl_net_rules *rules)
-{
-    struct sl_net *net = NULL;
-
-    CHECK_EQ(sl_net_new(os, rules, NULL, &net, NULL), SL_OK);
-    return net;
 }
 
 /* Small requests get through; the server reads nothing of a large one. It is told long before the

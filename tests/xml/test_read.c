@@ -3,8 +3,6 @@
  * XML from strangers: what is told of a document that is right, and that each damaged, hostile or
  * oversized one costs neither files, network, stack, memory nor time.
  */
-#include <time.h>
-
 #include "base/own.h"
 #include "check.h"
 #include "xml/xml.h"
@@ -34,6 +32,8 @@ static struct sl_view view(const char *s)
     return (struct sl_view){ (const uint8_t *)s, strlen(s) };
 }
 
+static struct sl_err last_error; /* of read_rc() */
+
 static sl_rc read_rc(struct sl_view in)
 {
     struct heard h = { 0 };
@@ -41,6 +41,7 @@ static sl_rc read_rc(struct sl_view in)
     sl_rc rc = sl_xml_read(in, hear, &h, &err);
 
     CHECK(rc == SL_OK || (err.rc == rc && err.text[0] != '\0'));
+    last_error = err;
     return rc;
 }
 
@@ -168,29 +169,25 @@ static sl_rc read_attributes(unsigned count, const char *prefix)
     return read_rc(sl_buf_view(&b));
 }
 
-static double seconds(void)
+/* libxml2 compares every attribute with every other, which would take hours. */
+static bool is_refused_before_parsing(unsigned count, const char *prefix)
 {
-    struct timespec t = { 0 };
-
-    (void)clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &t);
-    return (double)t.tv_sec + (double)t.tv_nsec / 1e9;
+    return read_attributes(count, prefix) == SL_E_BROKEN &&
+           strstr(last_error.text, "has a tag that is too long") != NULL;
 }
 
 static void xml__costs_bounded_time_whatever_stands_in_a_tag(void)
 {
-    double before = seconds();
-
     CHECK_EQ(read_attributes(SL_XML_ATTRIBUTES_MAX, ""), SL_OK);
     CHECK_EQ(read_attributes(SL_XML_ATTRIBUTES_MAX + 1, ""), SL_E_BROKEN);
     CHECK_EQ(read_attributes(SL_XML_SPACES_MAX, "xmlns:"), SL_OK);
     CHECK_EQ(read_attributes(SL_XML_SPACES_MAX + 1, "xmlns:"), SL_E_BROKEN);
-    CHECK_EQ(read_attributes(SL_XML_TEXT_MAX, ""), SL_E_BROKEN);
-    CHECK_EQ(read_attributes(SL_XML_TEXT_MAX, "xmlns:"), SL_E_BROKEN);
-    CHECK_EQ(read_attributes(1000000, ""), SL_E_BROKEN);
-    CHECK_EQ(read_attributes(700000, "xmlns:"), SL_E_BROKEN);
+    CHECK(is_refused_before_parsing(SL_XML_TEXT_MAX, ""));
+    CHECK(is_refused_before_parsing(SL_XML_TEXT_MAX, "xmlns:"));
+    CHECK(is_refused_before_parsing(1000000, ""));
+    CHECK(is_refused_before_parsing(700000, "xmlns:"));
     CHECK_EQ(read_many("<a>", "<b xmlns:c='d'/>", 100000, "</a>"), SL_OK);
     CHECK_EQ(read_many("<a>", "<b/>", 3000000, "</a>"), SL_OK);
-    CHECK(seconds() - before < 60.0); /* some seconds under a sanitizer; hours without limits */
 }
 
 static void xml__ends_with_the_failure_of_who_is_told(void)
