@@ -223,19 +223,31 @@ static inline size_t pen_slips(const struct pen *p, unsigned place, char *paths[
     return count;
 }
 
+#define PEN_PATH (FOLDER_TEXT * 3)
+
+/* The file of a session's entry at one keeper. The order of pen_slips() differs in every run. */
+static inline void pen_entry_path(const struct pen *p, const struct sl_writing *w, uint64_t number,
+                                  unsigned keeper_index, char ret[PEN_PATH])
+{
+    const struct sl_keeper_info *keeper = &p->vault->keepers[keeper_index];
+    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT];
+    struct sl_object o;
+
+    sl_object_of(&w->names, SL_OBJECT_SLIP, &keeper->id, number, 0, 0, &o);
+    sl_object_text(&o, text);
+    sl_id_text(&keeper->id, id);
+    (void)snprintf(ret, PEN_PATH, "%.500s/%s/%s", keeper->url, id, text);
+}
+
 /* Remove the slips of an entry at the keepers in `at`. */
 static inline void pen_lose(const struct pen *p, const struct sl_writing *w, uint64_t number,
                             uint32_t at)
 {
     for (unsigned i = 0; i < p->vault->keeper_count; i++) {
-        struct sl_object o;
-        char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT], path[FOLDER_TEXT * 3];
+        char path[PEN_PATH];
         if ((at >> i & 1) == 0)
             continue;
-        sl_object_of(&w->names, SL_OBJECT_SLIP, &p->vault->keepers[i].id, number, 0, 0, &o);
-        sl_object_text(&o, text);
-        sl_id_text(&p->vault->keepers[i].id, id);
-        (void)snprintf(path, sizeof path, "%.500s/%s/%s", p->vault->keepers[i].url, id, text);
+        pen_entry_path(p, w, number, i, path);
         CHECK_EQ(unlink(path), 0);
     }
 }

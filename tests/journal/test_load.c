@@ -233,14 +233,14 @@ static void scribble(const char *path)
 static void journal__names_the_keeper_whose_slip_is_wrong(void)
 {
     static void (*const how[])(const char *path) = { cut, flip_first, flip_last, scribble };
+    const uint64_t seed = check_seed(1);
 
     for (size_t h = 0; h < sizeof how / sizeof *how; h++) {
         struct pen p;
-        char *slips[SLIPS_MAX];
+        char path[PEN_PATH];
         three_entries(&p);
-        size_t count = pen_slips(&p, 1, slips, SLIPS_MAX);
-        CHECK_EQ(count, 3);
-        how[h](slips[0]);
+        pen_entry_path(&p, p.maker, (seed + h) % 3, 1, path);
+        how[h](path);
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
         CHECK_EQ(j->entry_count, 3);
         CHECK_EQ(j->gaps, 0);
@@ -248,8 +248,6 @@ static void journal__names_the_keeper_whose_slip_is_wrong(void)
         CHECK_EQ(j->keepers[1].foreign, 0);
         CHECK(j->keepers[1].trouble[0] != '\0');
         CHECK_EQ(j->keepers[0].lied + j->keepers[2].lied, 0);
-        for (size_t i = 0; i < count; i++)
-            free(slips[i]);
         pen_end(&p);
     }
 }
@@ -300,20 +298,18 @@ static void journal__names_the_keeper_whose_copy_has_another_signature(void)
 static void journal__names_the_keeper_that_swapped_slips(void)
 {
     struct pen p;
-    char *slips[SLIPS_MAX], aside[FOLDER_TEXT * 4];
+    char path[PEN_PATH], other[PEN_PATH], aside[FOLDER_TEXT * 4];
 
     three_entries(&p);
-    size_t count = pen_slips(&p, 1, slips, SLIPS_MAX);
-    CHECK_EQ(count, 3);
+    const uint64_t seed = check_seed(1);
+    pen_entry_path(&p, p.maker, seed % 3, 1, path);
+    pen_entry_path(&p, p.maker, (seed + 1) % 3, 1, other);
     (void)snprintf(aside, sizeof aside, "%s/aside", p.dir);
-    CHECK(rename(slips[0], aside) == 0 && rename(slips[1], slips[0]) == 0 &&
-          rename(aside, slips[1]) == 0);
+    CHECK(rename(path, aside) == 0 && rename(other, path) == 0 && rename(aside, other) == 0);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
     CHECK_EQ(j->keepers[1].lied, 2);
     CHECK_EQ(j->entry_count, 3);
     CHECK_EQ(j->keepers[0].lied + j->keepers[2].lied, 0);
-    for (size_t i = 0; i < count; i++)
-        free(slips[i]);
     pen_end(&p);
 }
 
@@ -321,21 +317,19 @@ static void journal__names_the_keeper_that_swapped_slips(void)
 static void journal__counts_a_slip_under_a_strange_name(void)
 {
     struct pen p;
-    char *slips[SLIPS_MAX], other[FOLDER_TEXT * 4];
+    char path[PEN_PATH], other[FOLDER_TEXT * 4];
 
     three_entries(&p);
-    size_t count = pen_slips(&p, 1, slips, SLIPS_MAX);
-    (void)snprintf(other, sizeof other, "%s", slips[0]);
+    pen_entry_path(&p, p.maker, check_seed(1) % 3, 1, path);
+    (void)snprintf(other, sizeof other, "%s", path);
     char *digit = other + strlen(other) - 1;
     *digit = *digit == '0' ? '1' : '0';
-    CHECK_EQ(rename(slips[0], other), 0);
+    CHECK_EQ(rename(path, other), 0);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
     CHECK_EQ(j->keepers[1].lacks, 1);
     CHECK_EQ(j->keepers[1].foreign, 1);
     CHECK_EQ(j->keepers[1].lied, 0);
     CHECK(strstr(j->keepers[1].trouble, "name") != NULL);
-    for (size_t i = 0; i < count; i++)
-        free(slips[i]);
     pen_end(&p);
 }
 

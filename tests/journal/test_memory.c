@@ -297,25 +297,25 @@ static void liar__is_caught_once_whatever_it_altered(void)
 /* Who was caught is read again, whoever knows the entry; and is not accused once it is right. */
 static void memory__does_not_cover_up_for_a_liar(void)
 {
-    char *paths[64];
+    char path[PEN_PATH];
     struct scene s;
 
     scene_new(&s);
-    size_t count = pen_slips(&s.c.pen, 0, paths, 64);
-    alter(paths[0]);
+    const uint64_t seed = check_seed(1);
+    const struct sl_writing *w = seed % 2 == 0 ? s.c.pen.maker : s.capture;
+    pen_entry_path(&s.c.pen, w, seed / 2 % w->number, 0, path);
+    alter(path);
     for (unsigned i = 0; i < 3; i++) {
         SL_AUTO_FREE(journal) *j = look(&s, false);
         CHECK_EQ(j->keepers[0].lied, 1);
         says_the_same(&s, j);
     }
-    put_back(paths[0]);
+    put_back(path);
     for (unsigned i = 0; i < 2; i++) {
         SL_AUTO_FREE(journal) *j = look(&s, false);
         CHECK_EQ(j->keepers[0].lied, 0);
         says_the_same(&s, j);
     }
-    while (count > 0)
-        free(paths[--count]);
     scene_end(&s);
 }
 
