@@ -330,8 +330,9 @@ static unsigned write_all(struct hostile *h)
     }
     write_wrong_hash(h);
     end_roll(h);
-    for (uint64_t seed = 0; seed < 256; seed++) {
-        write_mutated(h, seed);
+    const uint64_t first_seed = (check_seed(1) - 1) * 256;
+    for (unsigned i = 0; i < 256; i++) {
+        write_mutated(h, first_seed + i);
         end_roll(h);
     }
     return first;
@@ -477,9 +478,9 @@ static void one(struct insider *in, unsigned number, bool must_refuse, unsigned 
     CHECK(rc == SL_OK || rc == SL_E_BROKEN || rc == SL_E_SYSTEM);
     CHECK(rc == SL_OK || in->err.text[0] != '\0');
     CHECK(!must_refuse || (rc == SL_E_BROKEN && r.files == 0 && r.folders == 0));
-    CHECK(box_is_whole(in->w));
     CHECK(judge_folder(open(world_path(in->w, "box/dest"), O_RDONLY | O_DIRECTORY | O_CLOEXEC),
                        manifests[number], 0));
+    CHECK(box_is_whole(in->w)); /* after judge_folder() has made every folder readable */
     *refused += rc != SL_OK ? 1 : 0;
     if (check_failures > before)
         printf("# roll %u, code %d: %.600s\n", number, (int)rc, manifests[number]);
