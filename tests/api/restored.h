@@ -13,6 +13,8 @@
 #define RESTORED        "restored"
 #define RESTORED_ORDERS 3u /* of reading, that a test tries */
 
+static uint32_t restored_seed;
+
 /* Leave a recovery record at the keepers. Returns the recovery phrase. */
 static inline struct sl_key_words restored_prepare(struct crew *c, const char *who)
 {
@@ -22,6 +24,7 @@ static inline struct sl_key_words restored_prepare(struct crew *c, const char *w
     struct sl_way_back_left left;
 
     crew_must(c, world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), who);
+    restored_seed = (uint32_t)check_seed(1);
     return words;
 }
 
@@ -74,5 +77,5 @@ static inline void restored_home(struct crew *c, const struct sl_key_words *word
     crew_must(c, world_finish(&c->w, sl, sl_person_back(sl, &job, &come, &c->w.err)), RESTORED);
     (void)close(job.words.fd);
     if (order > 0)
-        restored_shuffle(c, order);
+        restored_shuffle(c, restored_seed + order - 1);
 }

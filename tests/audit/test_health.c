@@ -178,7 +178,7 @@ static void health__never_promises_a_loss_that_would_be_fatal(void)
 {
     unsigned good = 0;
 
-    for (uint64_t n = 0, seed = 1; n < 4000; n++) {
+    for (uint64_t n = 0, seed = check_seed(1); n < 4000; n++) {
         char letters[KEEPERS + 1];
         random_letters(&seed, letters);
         const unsigned need = 1 + below(&seed, 3);
@@ -196,7 +196,7 @@ static void health__never_promises_a_loss_that_would_be_fatal(void)
 
 static void health__is_never_damaged_by_unplugging_a_disk(void)
 {
-    for (uint64_t n = 0, seed = 2; n < 4000; n++) {
+    for (uint64_t n = 0, seed = check_seed(2); n < 4000; n++) {
         char letters[KEEPERS + 1];
         random_letters(&seed, letters);
         const unsigned need = 1 + below(&seed, 3);
@@ -212,7 +212,7 @@ static void health__is_never_damaged_by_unplugging_a_disk(void)
 
 static void health__does_not_depend_on_the_order_of_packs(void)
 {
-    for (uint64_t n = 0, seed = 3; n < 500; n++) {
+    for (uint64_t n = 0, seed = check_seed(3); n < 500; n++) {
         struct sl_tally forward = { 0 }, backward = { 0 };
         struct sl_grade grades[5];
         uint64_t at_worst = 0;

@@ -58,11 +58,10 @@ static bool step(struct twin *t, uint64_t *seed)
 }
 
 /* The most pages that were in memory. */
-static size_t play(const struct sl_aside *aside, size_t room)
+static size_t play(const struct sl_aside *aside, size_t room, uint64_t seed)
 {
     static struct twin twins[SHARES];
     struct sl_pager pager = { .aside = aside, .held_most = HELD };
-    uint64_t seed = 1;
     size_t most = 0;
     bool same = true;
 
@@ -86,15 +85,17 @@ static size_t play(const struct sl_aside *aside, size_t room)
 
 static void paged__is_as_memory_is_and_holds_little(void)
 {
-    CHECK_EQ(play(&ASIDE, 0), HELD);
+    CHECK_EQ(play(&ASIDE, 0, check_seed(1)), HELD);
     CHECK(aside_disk.reads > 1000);
 }
 
 static void paged__stays_in_memory_without_a_place_or_without_room(void)
 {
-    CHECK(play(NULL, 0) > 10 * HELD);
+    const uint64_t seed = check_seed(1);
+
+    CHECK(play(NULL, 0, seed) > 10 * HELD);
     CHECK_EQ(aside_disk.writes, 0);
-    CHECK(play(&ASIDE, 12 * PAGE) > 10 * HELD);
+    CHECK(play(&ASIDE, 12 * PAGE, seed) > 10 * HELD);
     CHECK(aside_disk.writes > 0);
 }
 

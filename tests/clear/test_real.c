@@ -457,8 +457,9 @@ static void outlives_kills(const struct kind *kind)
 {
     const char *text = getenv("RUNS");
     uint64_t runs = text != NULL ? strtoull(text, NULL, 10) : 6;
+    const uint64_t first = check_seed(1);
 
-    for (uint64_t seed = 1; seed <= runs; seed++) {
+    for (uint64_t seed = first; seed - first < runs; seed++) {
         if (!make_card(kind, "6M", SMALL_BYTES))
             return;
         is_killed(seed);

@@ -238,8 +238,9 @@ static void clearing__goes_on_after_several_kills_and_power_cuts(void)
 {
     const char *text = getenv("RUNS");
     uint64_t runs = text != NULL ? strtoull(text, NULL, 10) : 20 / CHECK_SPARSE;
+    const uint64_t first = check_seed(1);
 
-    for (uint64_t seed = 1; seed <= runs; seed++) {
+    for (uint64_t seed = first; seed - first < runs; seed++) {
         scene_new_as(seed % 2 == 0);
         for (unsigned life = 0; life < 3; life++) {
             uint64_t chance = fault_mix(4 * seed + life);

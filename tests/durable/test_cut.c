@@ -91,9 +91,11 @@ static bool journey(uint64_t seed, uint64_t at, bool fan, bool fan_again)
     return died;
 }
 
+static uint64_t first_seed;
+
 static void run_all(bool fan, bool fan_again)
 {
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+    for (uint64_t seed = first_seed; seed - first_seed < SEEDS; seed++) {
         uint64_t at = 1;
         while (at < CALLS_MAX && journey(seed, at, fan, fan_again))
             at++;
@@ -121,5 +123,6 @@ int main(void)
         CASE(make_folders__makes_those_last_that_a_killed_writer_left),
     };
 
+    first_seed = (check_seed(1) - 1) * SEEDS;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

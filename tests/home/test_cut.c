@@ -13,8 +13,9 @@
 static void home__lasts_with_the_folders_that_lead_to_it(void)
 {
     SL_AUTO_FREE(vault) *v = fake_vault("/keepers", 3, 2);
+    const uint64_t first_seed = (check_seed(1) - 1) * SEEDS;
 
-    for (uint64_t seed = 0; seed < SEEDS; seed++) {
+    for (uint64_t seed = first_seed; seed - first_seed < SEEDS; seed++) {
         struct machine m;
         struct sl_home *h = NULL;
         machine_start(&m, seed);

@@ -5,7 +5,7 @@
  * the founding maker's home; keepers show every home another part of what was written; a copy of
  * one old home of each quorum, made before its share was wiped, speaks years later.
  *
- *     FIRST=1001 RUNS=100000 test_journal_offices     other worlds, and more of them
+ *     SL_SEED=1001 RUNS=100000 test_journal_offices     other worlds, and more of them
  */
 #include "../check.h"
 
@@ -326,11 +326,10 @@ static struct end play(uint32_t seed, uint32_t shown, bool copies)
     return e;
 }
 
-static struct end play_many(uint32_t shown, bool copies)
+static struct end play_many(uint32_t from, uint32_t shown, bool copies)
 {
     struct end all = { 0 };
-    const char *first = getenv("FIRST"), *runs = getenv("RUNS");
-    uint32_t from = first != NULL ? (uint32_t)strtoul(first, NULL, 10) : 1;
+    const char *runs = getenv("RUNS");
     uint32_t count = runs != NULL ? (uint32_t)strtoul(runs, NULL, 10) : WORLDS;
 
     for (uint32_t i = 0; i < count; i++) {
@@ -353,9 +352,10 @@ static struct end play_many(uint32_t shown, bool copies)
 static void thief__becomes_no_maker_and_footage_opens(void)
 {
     static const uint32_t shown[] = { 50, 90 };
+    const uint32_t seed = (uint32_t)check_seed(1);
 
     for (unsigned i = 0; i < 4; i++) {
-        struct end e = play_many(shown[i / 2], i % 2 == 1);
+        struct end e = play_many(seed, shown[i / 2], i % 2 == 1);
         CHECK(e.turned > WORLDS / 10);
         CHECK_EQ(e.thief, 0);
         CHECK_EQ(e.none, 0);

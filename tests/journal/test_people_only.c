@@ -296,7 +296,10 @@ static void play(unsigned seed)
 
 static void named__says_of_people_what_all_entries_say(void)
 {
-    for (unsigned seed = 1; seed <= WORLDS && check_failures == 0; seed += CHECK_SPARSE) {
+    const unsigned first = (unsigned)check_seed(1);
+
+    for (unsigned seed = first; seed - first < WORLDS && check_failures == 0;
+         seed += CHECK_SPARSE) {
         play(seed);
         if (check_failures > 0)
             printf("# in world %u\n", seed);

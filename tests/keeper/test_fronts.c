@@ -16,10 +16,12 @@ static int by_name(const void *a, const void *b)
     return memcmp(a, b, SL_NAME_BYTES);
 }
 
+static uint64_t first_seed;
+
 /* All begin with `same` bytes of `with`. The last byte of each is even. */
 static void draw(struct row *rows, size_t count, size_t same, uint8_t with)
 {
-    uint64_t seed = count + same;
+    uint64_t seed = first_seed + count + same;
 
     for (size_t i = 0; i < count; i++) {
         for (size_t at = 0; at < SL_NAME_BYTES; at++) {
@@ -93,5 +95,6 @@ int main(void)
         CASE(fronts__find_nothing_where_nothing_was_listed),
     };
 
+    first_seed = check_seed(1) - 1;
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -41,10 +41,11 @@ static void tells__pass_over_short_words_and_doubles(void)
 static void tells__are_found_where_a_plain_search_finds_them(void)
 {
     struct sl_tells *t = malloc(sizeof *t);
+    const uint32_t first = (uint32_t)check_seed(1);
     unsigned hits = 0;
 
     CHECK(t != NULL);
-    for (uint32_t seed = 1; seed <= 3000; seed++) {
+    for (uint32_t seed = first; seed - first < 3000; seed++) {
         uint32_t s = seed;
         char words[3][12] = { "", "", "" };
         uint8_t in[200];

@@ -67,7 +67,7 @@ static void world_new(struct world *w, unsigned seed)
     };
 
     fixed_start();
-    fixed.block = (uint64_t)seed << 32;
+    fixed.block = (uint64_t)(seed - 1) << 32;
     const unsigned count = 1 + below(MOST_TRUSTEES);
     scene_new(&w->s, 1 + below(count), count);
     w->at_setup = w->s.quorum;
@@ -194,8 +194,9 @@ static void random_worlds__open_the_true_locker_and_no_other(void)
 {
     const char *wanted = getenv("SL_WORLDS");
     const unsigned worlds = wanted != NULL ? (unsigned)strtoul(wanted, NULL, 10) : WORLDS;
+    const unsigned first = (unsigned)check_seed(1);
 
-    for (unsigned seed = 0; seed < worlds; seed++) {
+    for (unsigned seed = first; seed - first < worlds; seed++) {
         struct sl_locker_text got = { 0 };
         struct world w;
         printf("# world %u\n", seed);

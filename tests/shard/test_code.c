@@ -109,7 +109,7 @@ static void everything_from(unsigned need, const uint8_t *have, const uint8_t *s
 static void code__any_k_shards_give_all_256(void)
 {
     static uint8_t shards[SL_SHARDS_MAX * BLOCK];
-    uint32_t state = 20;
+    uint32_t state = (uint32_t)check_seed(20);
 
     for (unsigned need = 1; need <= SL_NEED_MAX; need++) {
         uint8_t have[SL_NEED_MAX];

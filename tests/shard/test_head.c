@@ -280,7 +280,7 @@ static void shard_check__refuses_another_pack_shard_or_session(void)
 /* SHARD-4: every leaf is covered, its first and last bit too, and it is the one that is named. */
 static void shard_check__names_the_leaf_that_was_altered(void)
 {
-    uint32_t state = 11;
+    uint32_t state = (uint32_t)check_seed(11);
     struct sl_err err;
 
     memcpy(w.copy, w.object, SL_FULL_BYTES);

@@ -59,11 +59,11 @@ static void range_agrees(const struct world *w, const struct sl_slices *s, size_
     CHECK_EQ(scratch[len], 0xa5); /* and not one more */
 }
 
-static void ranges_agree(const struct world *w, const struct sl_slices *s, unsigned rounds)
+static void ranges_agree(const struct world *w, const struct sl_slices *s, unsigned rounds,
+                         uint32_t state)
 {
     size_t whole = w->need * P;
     uint8_t *scratch = bytes_or_die(whole + 1);
-    uint32_t state = 99;
 
     range_agrees(w, s, 0, whole, scratch);
     range_agrees(w, s, whole, 0, scratch);
@@ -87,6 +87,7 @@ static void slices__three_of_five_read_the_same_whichever_three(void)
 {
     static const uint8_t more[] = { 3, 4 };
     struct world w = world_of(3, more, 2);
+    const uint32_t seed = (uint32_t)check_seed(99);
 
     for (uint8_t a = 0; a < 5; a++) {
         for (uint8_t b = 0; b < 5; b++) {
@@ -94,7 +95,7 @@ static void slices__three_of_five_read_the_same_whichever_three(void)
                 if (a == b || b == c || a == c)
                     continue;
                 struct sl_slices s = look(&w, (const uint8_t[]){ a, b, c });
-                ranges_agree(&w, &s, 6);
+                ranges_agree(&w, &s, 6, seed);
             }
         }
     }
@@ -105,10 +106,11 @@ static void slices__one_of_many_reads(void)
 {
     static const uint8_t more[] = { 1, 255 };
     struct world w = world_of(1, more, 2);
+    const uint32_t seed = (uint32_t)check_seed(99);
 
     for (uint8_t a = 0; a < 3; a++) {
         struct sl_slices s = look(&w, &a);
-        ranges_agree(&w, &s, 50);
+        ranges_agree(&w, &s, 50, seed);
     }
     free(w.slices);
 }
@@ -116,7 +118,7 @@ static void slices__one_of_many_reads(void)
 static void slices__sixteen_read_from_parity_alone_or_mixed(void)
 {
     uint8_t more[16], places[32];
-    uint32_t state = 4;
+    uint32_t state = (uint32_t)check_seed(4);
 
     for (unsigned i = 0; i < 16; i++)
         more[i] = (uint8_t)(255 - 13 * i);
@@ -124,10 +126,10 @@ static void slices__sixteen_read_from_parity_alone_or_mixed(void)
     for (unsigned i = 0; i < 16; i++)
         places[i] = (uint8_t)(16 + i);
     struct sl_slices s = look(&w, places);
-    ranges_agree(&w, &s, 20);
+    ranges_agree(&w, &s, 20, state);
     draw_numbers(places, 16, 32, &state);
     s = look(&w, places);
-    ranges_agree(&w, &s, 20);
+    ranges_agree(&w, &s, 20, state);
     free(w.slices);
 }
 

@@ -341,7 +341,8 @@ static void hostile__texts_end_in_a_clear_word(void)
 
     speakers_new(&s, 2, 3);
     speakers_sign(&s, view_text(SPEAKERS_LETTER));
-    for (uint32_t seed = 0; seed < 1000; seed++) {
+    const uint32_t first = (uint32_t)(check_seed(1) - 1) * 1000;
+    for (uint32_t seed = first; seed - first < 1000; seed++) {
         SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
         struct sl_err err = { 0 };
         struct sl_voice_file v;

@@ -328,12 +328,13 @@ static void hostile__lists_are_refused_in_words_of_ours(void)
         "# film: a\n# cut: b\n# files: 1\n" HASH "  a\n",
     };
     SL_AUTO_FREE(release) *r = fresh();
+    const uint32_t first = (uint32_t)(check_seed(1) - 1) * 1000;
     unsigned good = 0;
 
     for (uint32_t i = 0; i < 1000; i++) {
         SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_ROOM);
         struct sl_err err = { 0 };
-        uint32_t seed = i;
+        uint32_t seed = first + i;
         CHECK_EQ(sl_buf_put(&text, view_text("# SAFELIGHT RELEASE 1\n"), NULL), SL_OK);
         for (unsigned left = draw(&seed) % 6; left > 0; left--)
             CHECK_EQ(sl_buf_put(&text,

@@ -9,7 +9,7 @@
 #define WORDS SL_PAPER_NUMBERS
 
 static const unsigned WIDTHS[] = { 2, 3, 4, 6, 8, 12, 1, 24 };
-static uint64_t seed = 53;
+static uint64_t seed;
 
 static unsigned below(unsigned limit)
 {
@@ -154,5 +154,6 @@ static const struct check_case cases[] = {
 int main(void)
 {
     CHECK_EQ(sl_crypto_start(sl_os_real(), NULL), SL_OK);
+    seed = check_seed(53);
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -4,7 +4,7 @@
  * that are away or rolled back, cut lines, arrests, homes in strange hands. Nothing goes out that
  * not enough people have signed, and no program signs early.
  *
- *     FIRST=100001 RUNS=10000000 test_people_vigil     other worlds, and more of them
+ *     SL_SEED=100001 RUNS=10000000 test_trustees_trustee_vigil     other worlds, and more of them
  */
 #include "journal/check_in.h"
 #include "journal/internal.h"
@@ -174,7 +174,7 @@ static void judge_groups(sl_rc verdicts[2u << TRUSTEES])
 static void begin_world(struct world *w, uint32_t number)
 {
     memset(w, 0, sizeof *w);
-    w->seed = number * 2654435761u;
+    w->seed = (number - 1) * 2654435761u;
     w->wrote = 1; /* the text itself */
     w->arrest = draw(&w->seed, 3) == 0 ? LAST + 1 : 20 + (int)draw(&w->seed, 60);
     for (unsigned k = draw(&w->seed, NEED); k > 0; k--)
@@ -184,7 +184,7 @@ static void begin_world(struct world *w, uint32_t number)
 /* VIGIL-1 */
 static void film__goes_out_by_enough_people_and_by_nothing_else(void)
 {
-    uint32_t first = number_from("FIRST", 0), runs = number_from("RUNS", WORLDS);
+    uint32_t first = (uint32_t)check_seed(1), runs = number_from("RUNS", WORLDS);
     sl_rc verdicts[2u << TRUSTEES] = { SL_OK };
     unsigned out = 0, early = 0, three_early = 0;
     static struct world w;
@@ -198,7 +198,7 @@ static void film__goes_out_by_enough_people_and_by_nothing_else(void)
             check_that(false, "went out by too few, or was held although enough signed", __FILE__,
                        __LINE__);
         if (check_failures != 0)
-            printf("# wrong: FIRST=%u RUNS=1 test_people_vigil\n", first + i);
+            printf("# wrong: SL_SEED=%u RUNS=1 test_trustees_trustee_vigil\n", first + i);
         out += goes ? 1 : 0;
         early += w.early > 0 ? 1 : 0;
         three_early += w.early >= NEED ? 1 : 0;

@@ -574,10 +574,11 @@ static unsigned disks_that_proved(const struct sl_facts *f)
 static void verdict__is_safe_only_with_more_disks_than_suffice(void)
 {
     unsigned safe = 0, worlds = 200000 / CHECK_SPARSE;
+    const unsigned first = (unsigned)check_seed(1);
 
-    for (unsigned seed = 0; seed < worlds; seed++) {
+    for (unsigned seed = first; seed - first < worlds; seed++) {
         int before = check_failures;
-        drawn = seed;
+        drawn = seed - 1;
         struct sl_facts f = any_facts();
         struct sl_verdict v;
         sl_verdict_judge(&f, &v);
