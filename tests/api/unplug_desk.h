@@ -289,7 +289,7 @@ static inline void desk_found(void)
     static const char *const lockers[] = { "camera" };
     struct sl_kit_made made;
 
-    machine_start(&desk.m, 52);
+    machine_start(&desk.m, check_seed(52));
     desk.m.os.write = desk_write;
     windows_boot(&desk.m, desk.windows);
     for (unsigned i = 0; i < DISKS; i++)

@@ -236,6 +236,7 @@ static void deal__draws_uniformly_the_leading_coefficient_included(void)
     static unsigned low[3][NIBBLES], high[3][NIBBLES], pairs[3][NIBBLES * NIBBLES];
     struct sl_scalar a[3];
 
+    fixed.block += (check_seed(1) - 1) << 32; /* about one seed in a hundred exceeds a limit */
     for (unsigned n = 0; n < DEALS; n++) {
         coefficients_of_one_deal(a);
         for (unsigned i = 0; i < 3; i++) {

@@ -54,7 +54,7 @@ def every_module__has_tests():
 
 def module__builds_and_runs_only_its_own_tests():
     tests = named(TESTS, ["json"], SLOW)
-    assert {"json json", "replay json json"} <= names(tests)
+    assert {name.split()[0] for name in names(tests)} == {"json", "replay"}
     assert all("json" in target for test in tests for target in test.targets)
 
 
