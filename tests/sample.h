@@ -6,7 +6,7 @@
  *     for (at = sample_first(1, SHORT_STRIDE); ...; at += sample_step(stride, SHORT_STRIDE))
  *
  * Calls repeat in patterns (open, write, sync, rename, for each keeper), so choose a prime as the
- * short stride. The seed gives the offset: SHORT_STRIDE successive values of SL_SEED try every point.
+ * short stride. The seed gives the offset: SHORT_STRIDE successive seeds try every point.
  */
 #pragma once
 

@@ -41,7 +41,8 @@ mkdir "$room/tmp"
 # What stands behind "init=" is in the environment of that script. The processor is asked for
 # chance: nobody types here, and no disk turns.
 "$kernel" mem=900M rootfstype=hostfs rootflags=/ rw random.trust_cpu=on con=null ssl=null \
-    "init=$room/init" "room=$room" "program=$program" "RUNS=${RUNS:-$runs}" "SL_SEED=${SL_SEED:-1}" \
+    "init=$room/init" "room=$room" "program=$program" "RUNS=${RUNS:-$runs}" \
+    "SL_SEED=${SL_SEED:-1}" \
     </dev/null >"$room/log" 2>&1 || true
 if [ ! -e "$room/out" ]; then
     tail -n 20 "$room/log" >&2
