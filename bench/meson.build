@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What bench/run, far, habits and answers measure with. Never installed; ./check --all builds
+# What bench/run, far, habits and answers measure with. Never installed; ./check --ci builds
 # them, so that they keep compiling.
 bench_stages = executable('bench_stages', 'stages.c',
   dependencies: [module_dep['keeper'], module_dep['card'],
