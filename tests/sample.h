@@ -15,7 +15,7 @@
 
 #include "check.h"
 
-#define SAMPLE_SEED 1000003u /* larger than any stride, so that each stride has its own offset */
+#define SAMPLE_SHIFT 1000002u /* larger than any stride, so that each stride has its own offset */
 
 static inline unsigned sample_size(unsigned long_form, unsigned short_form)
 {
@@ -29,8 +29,8 @@ static inline unsigned sample_first(uint64_t first, unsigned short_stride)
     if (!check_short_form())
         return (unsigned)first;
     if (seed == 0)
-        seed = check_seed(SAMPLE_SEED);
-    return (unsigned)(first + seed % short_stride);
+        seed = check_seed(1);
+    return (unsigned)(first + (seed + SAMPLE_SHIFT) % short_stride);
 }
 
 static inline unsigned sample_step(uint64_t stride, unsigned short_stride)

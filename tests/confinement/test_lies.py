@@ -157,9 +157,10 @@ class EndlessList(Liar):
     def list(self, _):
         names = self.lie(bytearray(b"".join(struct.pack("<16sQ", os.urandom(16), 64 << 10)
                                             for _ in range(128))))
+        noise = random.Random(1)
         while True:
             for i in range(3):
-                names[i::24] = random.randbytes(128)
+                names[i::24] = noise.randbytes(128)
             self.main.sendall(reply(NAMES, names))
 
 

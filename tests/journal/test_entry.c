@@ -263,7 +263,7 @@ static void lists__put_aside_accuse_the_same_or_fail(void)
     CHECK(held->keepers[0].lied == 1 && held->keepers[1].lacks == 1);
     for (unsigned way = 0; way < 3; way++) {
         bool hit = true;
-        for (disk.fails_at = sample_first(1, 131); hit; disk.fails_at += sample_step(7, 37)) {
+        for (disk.fails_at = sample_first(1, 37); hit; disk.fails_at += sample_step(7, 37)) {
             SL_AUTO_FREE(journal) *j = NULL;
             sl_rc rc = look_by(&s, way, &j);
             hit = disk.reads >= disk.fails_at;

@@ -46,7 +46,7 @@ that "recover__leaves_no_keys_lying_about" test ! -e page/keys
 
 rm -rf keepers && cp -r all-keepers keepers && rm -rf keepers/2
 for object in keepers/1/*/f/*/*; do flip "$object" 70000; done
-find keepers/4 -path '*/s/*' -type f | sort | head -2 | while read -r slip; do
+find keepers/4 -path '*/s/*' -type f | while read -r slip; do
     flip "$slip" 300
 done
 that "recover__does_without_one_keeper_while_another_lies" back_to back-2

@@ -7,8 +7,8 @@
 
 that "the_story__has_a_production" found
 small_card card
-mib=180 signals="INT TERM HUP"
-long_form || mib=60 signals=TERM
+mib=180 delay=0.3 signals="INT TERM HUP"
+long_form || mib=60 delay=0.05 signals=TERM
 clip card/XDROOT/Clip/A001C009.MXF $mib
 
 # killed AFTER SIGNAL COMMAND...: started, and after so many seconds sent the signal; its exit code
@@ -41,7 +41,7 @@ locks_gone() { offload card A002; }
 that "offload__finds_no_lock_in_the_way" locks_gone
 
 interrupted() { # SIGNAL
-    killed 0.3 "$1" "$SAFELIGHT" --home "$work/on-set" offload card --to camera --roll "I$1"
+    killed $delay "$1" "$SAFELIGHT" --home "$work/on-set" offload card --to camera --roll "I$1"
     code=$?
     [ $code = 0 ] || is $code 130 || { cat .heard; return 1; }
 }

@@ -5,6 +5,7 @@
 # five keepers never changes a byte of what comes back.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 
 that "the_story__has_a_production" found
 small_card card
@@ -80,7 +81,7 @@ empty_it() { : >"$1"; }
 drop_it() { rm "$1"; }
 zero_it() { head -c "$(wc -c <"$1")" /dev/zero >"$1.new" && mv "$1.new" "$1"; }
 rename_it() { mv "$1" "$(dirname "$1")/$(basename "$1" | rev)"; }
-other_it() { cp "$(find "$(dirname "$(dirname "$1")")" -type f ! -path "$1" | head -1)" "$1"; }
+other_it() { cp "$(pick_files 1 "$(dirname "$(dirname "$1")")" -type f ! -path "$1")" "$1"; }
 link_it() { rm "$1" && ln -s /etc/passwd "$1"; }
 folder_it() { rm "$1" && mkdir "$1"; }
 n=0

@@ -170,7 +170,7 @@ if begin_one F001; then
     that "offload__begins_it_afresh" kit cap offload two --to camera --roll F001
     that "offload__of_it_came" comes two F001
 else
-    skip "forget__drops_an_unfinished_roll" "every offload was faster than the kill"
+    that "forget__has_an_unfinished_roll" sh -c 'cat .heard; false'
 fi
 exits 2 "forget__wants_no_card" kit cap offload card --forget F001
 

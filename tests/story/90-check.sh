@@ -5,6 +5,7 @@
 # named with what, and the answer is the exit code. Nothing is written to any keeper.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 
 all_files() { find keepers -type f -printf '%P %s %T@\n' | sort; }
 shards() { find "keepers/$1" -type f -size +1M | sort; }
@@ -73,7 +74,7 @@ that "report__of_what_is_not_there" leaves 3 abroad report camera/A002
 that "report__of_another_kind" leaves 2 abroad report camera/A001 --kind pdf
 
 # --- one lies, in a shard
-victim=$(shards 2 | head -n 1)
+victim=$(pick_files 1 keepers/2 -type f -path '*/f/*')
 cp -p "$victim" kept
 chmod u+w "$victim"
 printf 'lie' | dd of="$victim" bs=1 seek=70000 conv=notrunc 2>/dev/null

@@ -4,6 +4,7 @@
 # every margin, and never takes an unplugged disk for damage (REPAIR-7, REPAIR-8).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 
 # status_has EXPRESSION: in Python, over the status `s`, its health `h` and its first roll `r`
 status_has() {
@@ -96,7 +97,7 @@ that "health__is_no_longer_disputed" health_is good none "h['may_be_lost'] == 1"
 
 clip two/DCIM/C0002.MP4 9
 that "offload__brings_two_packs" offload two B001
-rm "$(find keepers/1 -path '*/f/*' -type f ! -path "$one" | head -n 1)"
+rm "$(pick_files 1 keepers/1 -path '*/f/*' -type f ! -path "$one")"
 that "status__lists_again" leaves 0 abroad status --all
 that "health__counts_single_missing_shards" health_is weak repair "h['roll'] == 'camera/B001' and \
     h['packs'] == h['rolls'] == 1 and s['rolls'][1]['health']['held'] == [1, 2, 2, 2]"

@@ -4,8 +4,9 @@
 # its exit codes and the next steps that it names. tests/api/test_repair.c has the rules.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 
-shard() { find "keepers/$1" -type f -path '*/f/*' | head -n 1; }
+shard() { pick_files 1 "keepers/$1" -type f -path '*/f/*'; }
 ends_with() { # EXIT TEXT [OPTION...]: the last line of standard output begins with TEXT
     want=$1 text=$2
     shift 2

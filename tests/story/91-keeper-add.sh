@@ -5,6 +5,7 @@
 # every byte comes back through the new one.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 
 that "the_story__has_a_production" found 5 3
 small_card card
@@ -22,8 +23,8 @@ that "status__counts_it" says "6 of 6 keepers list all of this" abroad status
 that "status__names_what_a_raid_would_cost" \
     says "a raid in country FR would take 1 of 6 keepers: 5 left, 3 needed" abroad status
 # --- cut off: half of it is gone, and the same words bring it back
-find keepers/6 -type f -path '*/f/*' | head -n 2 | xargs rm -f
-find keepers/6 -type f -path '*/s/*' | head -n 1 | xargs rm -f
+pick_files 2 keepers/6 -type f -path '*/f/*' | xargs rm -f
+pick_files 1 keepers/6 -type f -path '*/s/*' | xargs rm -f
 that "keeper_add__goes_on" leaves 0 add
 that "keeper_add__sends_only_what_is_missing" heard "copied: 2 shards and 1 entry, "
 that "check__counts_it" leaves 0 abroad check A001
@@ -47,7 +48,7 @@ that "restore__brings_every_byte" comes_back card back
 mkdir keepers/7
 that "status__names_a_command_that_works" does "keeper add "
 that "status__counts_the_new_keeper" counts "left now: 4 of 7 keepers, 3 needed"
-find keepers/7 -type f -path '*/f/*' | head -n 1 | xargs rm -f
+pick_files 1 keepers/7 -type f -path '*/f/*' | xargs rm -f
 # One shard is asked for, by lot: who lacks another is seen with --all.
 that "status__does_not_count_who_lacks_something" \
     counts "left now: 3 of 7 keepers, 3 needed" --all

@@ -6,6 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+use_seed 1
 command -v python3 >/dev/null || no_story "no python3 here"
 
 that "the_story__has_a_production" production
@@ -25,7 +26,7 @@ that "check__by_number" fails 0 "one raid here would take them all safe to forma
     as ed check "$roll"
 that "check__knows_no_name_of_it" fails 3 "knows of no roll 'A001'" as ed check A001
 that "check__of_all" fails 0 "safe to format" as ed check
-victim=$(find keepers/2 -type f -size +1M | head -n 1)
+victim=$(pick_files 1 keepers/2 -type f -size +1M)
 chmod u+w "$victim"
 printf 'lie' | dd of="$victim" bs=1 seek=90000 conv=notrunc 2>/dev/null
 that "check__names_the_liar" fails 0 "keeper 'k2' holds altered data" as ed check

@@ -8,6 +8,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 . "$here/tap.sh"
 # shellcheck source=tests/story/vault.sh
 . "$here/vault.sh"
+use_seed 1
 servers=$SL_SOURCE/tests/servers
 running=""
 
@@ -121,7 +122,7 @@ END
         return
     }
     for objects in f s; do
-        find "srv/$1" -type f -newer cam.kit -path "*/$objects/??/*" | sort | head -n 2 >spoilt
+        pick_files 2 "srv/$1" -type f -newer cam.kit -path "*/$objects/??/*" >spoilt
         chmod u+w "$(head -n 1 spoilt)" && flip "$(head -n 1 spoilt)" 9000 &&
             rm -f "$(tail -n 1 spoilt)" || return 1
     done
@@ -175,7 +176,7 @@ journeys_below() { # MIB [OPTION]
         stays_below "$@" $words || return 1
     done
     cmp large/footage.bin large.back/footage.bin || return 1
-    find srv/dav -type f -newer large/footage.bin -path '*/f/??/*' | head -n 12 | xargs rm -f
+    pick_files 12 srv/dav -type f -newer large/footage.bin -path '*/f/??/*' | xargs rm -f
     stays_below "$@" repair --budget 100M
 }
 if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then

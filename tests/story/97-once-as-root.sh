@@ -5,6 +5,7 @@
 # machine, left a folder closed, the disk still gives what it has, and says how to have it back.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+use_seed 1
 [ "$(id -u)" = 0 ] || no_story "needs root"
 command -v setpriv >/dev/null || no_story "no setpriv here"
 
@@ -50,7 +51,7 @@ done
 that "offload__goes_on_for_the_user" mine offload card --to camera --roll A004
 
 # --- folders that somebody else owns
-shut() { find "$1" -mindepth 2 -type d -path "*/$2/*" | sort | head -n "$3"; }
+shut() { pick_files "$3" "$1" -mindepth 2 -type d -path "*/$2/*"; }
 closed() { { shut a s 1 && shut b s 99; } | xargs chown 0:0; } # they are 0700 already
 that "two_disks__have_closed_folders" closed
 again() {

@@ -17,6 +17,14 @@ export LC_ALL=C.UTF-8 HOME="$work/.person" TERM=dumb
 number=0
 failed=0
 
+exec 6>&2 # during a case, standard error goes to .said
+stopped_by_signal() {
+    echo "# stopped in or after: ${name:-the setup}" >&6
+    sed 's/^/# /' "$work/.said" >&6
+    exit 1
+}
+trap stopped_by_signal HUP INT TERM
+
 told() { # STATUS NAME: one line of TAP
     number=$((number + 1))
     if [ "$1" = 0 ]; then
@@ -69,6 +77,16 @@ use_seed() { # DEFAULT: prints and exports SL_SEED, the seed of a story's random
         ;;
     esac
     echo "# SL_SEED=$SL_SEED"
+}
+
+# Stored files have random names, so this orders them by the time at which they were written.
+pick_files() { # COUNT FIND-ARGUMENT...: some of the files found, chosen by use_seed's seed
+    picked=$1
+    shift
+    find "$@" -printf '%T@ %p\n' | sort -n | cut -d' ' -f2- |
+        awk -v n="$picked" -v seed="$SL_SEED" '
+        { file[NR - 1] = $0 }
+        END { for (i = 0; i < n && i < NR; i++) print file[(seed - 1 + i) % NR] }'
 }
 
 wait_until() { # PID COMMAND...: until the command succeeds; fails if the process ends or hangs

@@ -11,7 +11,6 @@ tidy() {
     rm -rf "$work"
 }
 trap tidy EXIT
-trap 'exit 1' HUP INT TERM
 
 # found [KEEPERS [NEED]]: a production in folders keepers/1 ..., made by the home abroad/, which
 # holds every key; on-set/ can only write.
