@@ -164,7 +164,7 @@ endif
 subdir('bench')
 
 # The first tenth of the fault simulator's worlds.
-test('api in_hunt, short', test_programs['api in_hunt'], protocol: 'tap', timeout: 600,
+test('api in_hunt_first', test_programs['api in_hunt'], protocol: 'tap', timeout: 600,
   suite: 'main', priority: 100,
   env: {'SL_SOURCE': meson.current_source_dir(), 'MALLOC_PERTURB_': '0', 'RUNS': '200'})
 subdir('tests/fuzz')

@@ -87,6 +87,20 @@ def run_tests(runner: Runner, title: str, tests: list[Test], *others: Job) -> No
     runner.run(title, [*others, *in_starting_order(possible)])
 
 
+def lint_c(runner: Runner, deep: bool) -> None:
+    runner.step(checker("headers"))
+    runner.step(checker("tidy", *["--deep"] * deep, TOP, TIDY.folder, CACHE / "tidy",
+                        GCC.folder, ASAN.folder))
+
+
+def only_linters(runner: Runner) -> None:
+    """clang-tidy remembers clean files by their headers, which it learns from the build."""
+    install("sanitizers", "linters")
+    runner.run("checkers", [checker(name) for name in ("lint", *FAST_CHECKERS)])
+    if configure(runner, [GCC, ASAN, TIDY]) and compile_targets(runner, GCC, PROGRAM):
+        lint_c(runner, deep=False)
+
+
 def first_tier(runner: Runner, suite: str) -> bool:
     """The fast checkers, one build and one suite. Returns whether the program could be built."""
     runner.run("checkers", [checker(name) for name in FAST_CHECKERS])
@@ -116,9 +130,7 @@ def second_tier(runner: Runner, everything: bool) -> None:
     if not everything:
         tests = short_forms(tests, read_table("tests/slow.txt"))
     run_tests(runner, "second tier", tests, checker("lint"))
-    runner.step(checker("headers"))
-    runner.step(checker("tidy", *["--deep"] * everything, TOP, TIDY.folder, CACHE / "tidy",
-                        GCC.folder, ASAN.folder))
+    lint_c(runner, deep=everything)
     if everything:
         runner.step(checker("proofs", "--memory", CACHE / "proofs"))
         runner.step(Job("fuzzing", [TOOLS / "fuzz.sh", FUZZ_SECONDS_EACH, "*", ASAN.folder]))
@@ -147,6 +159,8 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
     try:
         if chosen.names:
             named_tests(runner, chosen)
+        elif chosen.lint:
+            only_linters(runner)
         elif chosen.ci or chosen.all:
             cross_compile(runner, "page")  # the program embeds the pages, so they come first
             if first_tier(runner, "main"):
@@ -158,11 +172,9 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
         return 2
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())
-    tally = runner.tally
-    (runner.logs / "cases.txt").write_text(
-        "".join(f"{': '.join(key)}\t{tally.outcome(key)}\n" for key in sorted(tally.rows)), "utf-8")
-    tally.report()
-    passed, failed, skipped = tally.counts()
+    runner.write_lists()
+    runner.tally.report()
+    passed, failed, skipped = runner.tally.counts()
     print(f"{passed} passed, {failed} failed, {skipped} skipped", flush=True)
     return 1 if failed or not passed else 0
 
@@ -191,11 +203,11 @@ def parse_arguments() -> argparse.Namespace:
     """./check prints the help."""
     parser = argparse.ArgumentParser("./check", add_help=False)
     tier = parser.add_mutually_exclusive_group()
-    for option in ("--quick", "--ci", "--all"):
+    for option in ("--quick", "--lint", "--ci", "--all"):
         tier.add_argument(option, action="store_true")
     parser.add_argument("names", nargs="*", metavar="MODULE")
     chosen = parser.parse_intermixed_args()
-    if chosen.names and (chosen.quick or chosen.ci):
+    if chosen.names and (chosen.quick or chosen.lint or chosen.ci):
         parser.error("only --all can be combined with a module")
     seed = os.environ.get("SL_SEED", "1")
     if not (seed.isascii() and seed.isdigit() and int(seed) > 0):
@@ -220,6 +232,10 @@ def main() -> int:
     except BlockingIOError:
         print("check: another ./check is running in this folder", file=sys.stderr)
         return 2
+    except PermissionError as error:
+        print(f"check: cannot write '{error.filename}'\n"
+              "  if root has run ./check here, delete the build-* folders as root", file=sys.stderr)
+        return 2
     except KeyboardInterrupt:
         print("interrupted")
         return 130
@@ -229,5 +245,7 @@ def main() -> int:
 
 if __name__ == "__main__":
     os.umask(0o022)
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    for ending in (signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(ending) != signal.SIG_IGN:  # nohup
+            signal.signal(ending, lambda number, _: sys.exit(128 + number))
     sys.exit(main())

@@ -12,7 +12,7 @@ from check_runner import Job, Runner
 
 TOP = pathlib.Path(__file__).resolve().parents[1]
 LINKER = "gold"  # links the hundreds of test programs four times as fast as the default
-COMPILER_WARNING = re.compile(r"warning: .*\[\S*-W\S+\]")  # with or without colours
+COMPILER_WARNING = re.compile(r":\d+:\S* \S*warning: |warning: .*\[\S*-W")  # also with colours
 
 
 @dataclasses.dataclass(frozen=True)
@@ -70,9 +70,9 @@ def configure(runner: Runner, builds: Sequence[Build]) -> bool:
 def compile_targets(runner: Runner, build: Build, targets: Iterable[str]) -> bool:
     """Any warning fails the build."""
     command = ["ninja", "-C", str(build.folder), "-k0", f"-j{runner.limit}", *sorted(set(targets))]
-    if runner.step(Job(f"build {build.name}", command, forbidden_output=COMPILER_WARNING)):
-        return True
-    log = (runner.logs / f"build-{build.name}.log").read_text("utf-8", "replace")
-    if COMPILER_WARNING.search(log):  # ccache delivered that object, so a second run would pass
-        subprocess.run(["ninja", "-C", build.folder, "--quiet", "-t", "clean"], check=True)
-    return False
+    try:
+        return runner.step(Job(f"build {build.name}", command, forbidden_output=COMPILER_WARNING))
+    finally:
+        log = (runner.logs / f"build-{build.name}.log").read_text("utf-8", "replace")
+        if COMPILER_WARNING.search(log):  # ccache delivered that object, so a second run would pass
+            subprocess.run(["ninja", "-C", build.folder, "--quiet", "-t", "clean"], check=True)

@@ -34,7 +34,7 @@ def main():
              for path in c_text.sources(top, "src", "include", "page", "windows", "tests",
                                         "bench")]
     some = [files[i:i + AT_ONCE] for i in range(0, len(files), AT_ONCE)]
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         bad = [text for texts in pool.map(lambda part: misfits(top, part), some) for text in texts]
     c_text.verdict(bad, f"{len(files)} files, all laid out alike")
 

@@ -29,7 +29,7 @@ def main():
     headers = [str(p.relative_to(top)) for p in c_text.sources(top, "src", "include",
                                                               suffixes=(".h",))]
     jobs = [(top, compiler, header) for compiler in ("gcc", "clang") for header in headers]
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         bad = [text for text in pool.map(lambda job: alone(*job), jobs) if text]
     c_text.verdict(bad, f"{len(headers)} headers, each compiles alone")
 

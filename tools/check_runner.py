@@ -122,8 +122,7 @@ class Runner:
         self.env, self.limit, self.tally = env, limit, Tally()
         self.logs, self.failures = work / "logs", work / "failures"
         self.times = ["seconds\tprocessor seconds\tjob\tbuild\n"]
-        shutil.rmtree(self.logs, ignore_errors=True)
-        self.logs.mkdir(parents=True)
+        self.logs.mkdir(parents=True, exist_ok=True)
         self.failures.mkdir(exist_ok=True)
 
     def step(self, job: Job) -> bool:
@@ -176,7 +175,6 @@ class Runner:
             outcomes = ["pass" if good and not forbidden else "fail"]
             self.tally.add("check", job.name, "check", outcomes[0], text)
         self.times.append(f"{seconds:.1f}\t{processor:.1f}\t{job.name}\t{job.build}\n")
-        (self.logs / "times.tsv").write_text("".join(self.times), "utf-8")
         if "fail" in outcomes:
             # The name has the time, so that a second attempt does not replace the evidence.
             kept = self.failures / (time.strftime("%Y%m%d-%H%M%S-") + process.out.name)
@@ -184,6 +182,12 @@ class Runner:
                             f"--- standard error\n{err}\n--- exit status {status}\n", "utf-8")
             progress.say("\n".join([*self.tally.new_failures(), f"    whole log: {kept}"]))
         return outcomes
+
+    def write_lists(self) -> None:
+        """Each case with its result, and each job with its time."""
+        cases = (f"{': '.join(key)}\t{self.tally.outcome(key)}\n" for key in self.tally.rows)
+        (self.logs / "cases.txt").write_text("".join(sorted(cases)), "utf-8")
+        (self.logs / "times.tsv").write_text("".join(self.times), "utf-8")
 
 
 def processor_seconds() -> float:

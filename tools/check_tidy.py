@@ -146,7 +146,7 @@ def main():
                 place.touch()
         return found
 
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         answers = pool.map(look, to_look_at(build, mine, new_files(top) if deep else set(), memory))
         found = [line for lines in answers for line in lines]
     bad = sorted({line.replace(f"{top}/", "") for line in found})

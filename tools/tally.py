@@ -39,7 +39,7 @@ def cases_of(stdout):
 def last_line(text: str) -> str:
     """The last line that a test printed."""
     lines = [line.strip() for line in text.splitlines()]
-    own = [line for line in lines if line]
+    own = [line for line in lines if line and not line.startswith("ninja: ")]
     return own[-1] if own else "no output"
 
 
@@ -117,7 +117,8 @@ class Tally:
         for why, names in whys.items():
             more = f" and {len(names) - 1} more" if len(names) > 1 else ""
             print(f"skipped: {names[0]}{more}: {why}")
-        print("slowest tests:")
+        if self.durations:
+            print("slowest tests:")
         for seconds, name, where in sorted(self.durations, reverse=True)[:SLOWEST_SHOWN]:
             print(f"{seconds:6.0f} s  {name} [{where}]")
         for text in self.new_failures():

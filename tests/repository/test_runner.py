@@ -9,7 +9,7 @@ import pathlib
 import tempfile
 
 from cases import run_cases
-from check_builds import COMPILER_WARNING
+from check_builds import COMPILER_WARNING, TOP
 from check_runner import Job, Runner
 
 
@@ -58,6 +58,8 @@ def every_kind_of_failure__is_counted():
                   build="gcc", timeout=0.3),
             Job("missing", ["./missing"], build="gcc"), shell("checker", "false"),
             shell("cached warning", "echo 'a.c:1: warning: x [\033[01m-Wshadow\033[m]'",
+                  forbidden_output=COMPILER_WARNING),
+            shell("warning without option", "echo 'a.c:2:\033[m \033[35mwarning: A redefined'",
                   forbidden_output=COMPILER_WARNING)]
     with runner_in_a_folder() as runner:
         assert runner.step(shell("good", "echo 1..1; echo ok 1", build="gcc"))
@@ -74,6 +76,16 @@ def log_of_a_failure__is_whole_and_outlives_the_next_run():
         [log] = runner.failures.iterdir()
         assert {"cause", *map(str, range(1, 5001))} <= set(log.read_text().splitlines())
     assert str(log) in screen.getvalue()
+
+
+def story_that_is_stopped__shows_the_case_that_hung():
+    story = shell("story", '. "$SL_SOURCE/tests/story/tap.sh"; '
+                  'hang() { seq 40 42; kill $$; }; that waits hang; the_end', build="gcc",
+                  env={"SL_SOURCE": str(TOP), "SAFELIGHT": "/bin/true"})
+    with runner_in_a_folder() as runner:
+        assert not runner.step(story)
+        [log] = runner.failures.iterdir()
+        assert "# 41\n" in log.read_text() and "after: waits" in log.read_text()
 
 
 def progress__appears_while_a_build_runs():
