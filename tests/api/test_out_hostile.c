@@ -478,9 +478,9 @@ static void one(struct insider *in, unsigned number, bool must_refuse, unsigned 
     CHECK(rc == SL_OK || rc == SL_E_BROKEN || rc == SL_E_SYSTEM);
     CHECK(rc == SL_OK || in->err.text[0] != '\0');
     CHECK(!must_refuse || (rc == SL_E_BROKEN && r.files == 0 && r.folders == 0));
+    CHECK(box_is_whole(in->w));
     CHECK(judge_folder(open(world_path(in->w, "box/dest"), O_RDONLY | O_DIRECTORY | O_CLOEXEC),
                        manifests[number], 0));
-    CHECK(box_is_whole(in->w)); /* after judge_folder() has made every folder readable */
     *refused += rc != SL_OK ? 1 : 0;
     if (check_failures > before)
         printf("# roll %u, code %d: %.600s\n", number, (int)rc, manifests[number]);

@@ -74,5 +74,5 @@ that "keeper_test__says_that_memory_proves_nothing" says "verify no" abroad keep
 that "keeper_test__says_that_a_disk_proves" says "verify yes" abroad keeper test a
 sshd stop
 that "keeper_test__waits_for_nobody_who_is_away" \
-    says "connection refused" timeout 120 "$SAFELIGHT" --home "$work/abroad" keeper test lab
+    says "connection refused" timeout 20 "$SAFELIGHT" --home "$work/abroad" keeper test lab
 the_end
