@@ -157,7 +157,9 @@ class EndlessList(Liar):
     def list(self, _):
         names = self.lie(bytearray(b"".join(struct.pack("<16sQ", os.urandom(16), 64 << 10)
                                             for _ in range(128))))
-        noise = random.Random(1)
+        seed = int(os.environ.get("SL_SEED", "1"))
+        print(f"# SL_SEED={seed}", flush=True)
+        noise = random.Random(seed)
         while True:
             for i in range(3):
                 names[i::24] = noise.randbytes(128)

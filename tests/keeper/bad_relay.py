@@ -22,7 +22,6 @@ import hashlib
 import http.client
 import os
 import pathlib
-import random
 import re
 import ssl
 import sys
@@ -102,7 +101,7 @@ def answer(conn, far, asked):
         conn.sendall(Answer(200, b"" if asked.method == "HEAD" else PAGE).bytes(len(PAGE)))
         return True
     if now == "garbage" and is_object:
-        conn.sendall(random.Random(1).randbytes(4096))
+        conn.sendall(bad_server.noise())
         return False
     if now == "forgets" and is_object and asked.method in ("GET", "HEAD", "POST"):
         conn.sendall(Answer(404).bytes())

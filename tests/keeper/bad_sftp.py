@@ -56,7 +56,9 @@ def status(code):
 
 
 def nonsense():
-    sys.stdout.buffer.write(random.Random(1).randbytes(4096))
+    seed = int(os.environ.get("SL_SEED", "1"))
+    print(f"# SL_SEED={seed}", file=sys.stderr, flush=True)
+    sys.stdout.buffer.write(random.Random(seed).randbytes(4096))
     sys.stdout.buffer.flush()
     os._exit(0)
 

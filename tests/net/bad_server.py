@@ -56,6 +56,12 @@ connections = 0
 poured = 0
 
 
+def noise():
+    seed = int(os.environ.get("SL_SEED", "1"))
+    print(f"# SL_SEED={seed}", file=sys.stderr, flush=True)
+    return random.Random(seed).randbytes(4096)
+
+
 def times(path):
     """How often this path was asked before."""
     with lock:
@@ -226,7 +232,7 @@ def behave_badly(conn, asked, kind, rest):
     elif kind == "interim":
         pour(conn, b"", b"HTTP/1.1 100 Continue\r\n\r\n")
     elif kind == "garbage":
-        conn.sendall(random.Random(1).randbytes(4096))
+        conn.sendall(noise())
     elif kind == "http09":
         conn.sendall(b"<html>hello</html>")
     elif kind == "no-status":

@@ -77,11 +77,16 @@ loud() { # COMMAND...: both were seen
     [ "$(packets)" -gt "$sent" ] && [ "$(questions)" -gt "$asked" ]
 }
 
+more_packets() { [ "$(packets)" -gt "$sent" ]; }
 loud_wire() { # COMMAND...: packets were seen; the command may not end by itself
     sent=$(packets)
-    timeout 5 "$@"
+    "$@" &
+    caller=$!
+    wait_until $caller more_packets
+    kill $caller 2>/dev/null
+    wait $caller
     echo "packets $sent, now $(packets)"
-    [ "$(packets)" -gt "$sent" ]
+    more_packets
 }
 
 build_world >.said 2>&1 || {

@@ -180,7 +180,7 @@ static void limit__is_no_silence(void)
 {
     struct sl_net_pace pace = { 0 };
     struct sl_net_rules rules = {
-        .tries = 1, .silence_ms = 500, .down_bytes_s = 10000, .pace = &pace
+        .tries = 1, .silence_ms = 3000, .down_bytes_s = 3000, .pace = &pace
     };
     struct asked got;
 

@@ -7,8 +7,8 @@
 
 that "the_story__has_a_production" found
 small_card card
-mib=180 delay=0.3 signals="INT TERM HUP"
-long_form || mib=60 delay=0.05 signals=TERM
+mib=180 signals="INT TERM HUP"
+long_form || mib=60 signals=TERM
 clip card/XDROOT/Clip/A001C009.MXF $mib
 
 # killed AFTER SIGNAL COMMAND...: started, and after so many seconds sent the signal; its exit code
@@ -18,8 +18,6 @@ killed() {
     rm -f .heard
     "$@" >.heard 2>&1 </dev/null &
     child=$!
-    # A program hears a signal only once it has started, which takes long on a busy machine.
-    until [ "$signal" = KILL ] || [ -s .heard ] || ! kill -0 $child 2>/dev/null; do sleep 0.05; done
     sleep "$after"
     kill "-$signal" $child 2>/dev/null
     wait $child 2>/dev/null
@@ -40,14 +38,22 @@ that "restore__finds_every_byte_after_it" comes_back card back-1
 locks_gone() { offload card A002; }
 that "offload__finds_no_lock_in_the_way" locks_gone
 
-interrupted() { # SIGNAL
-    killed $delay "$1" "$SAFELIGHT" --home "$work/on-set" offload card --to camera --roll "I$1"
-    code=$?
-    [ $code = 0 ] || is $code 130 || { cat .heard; return 1; }
+shards() { find "$work" -path '*/f/*' -type f 2>/dev/null | wc -l; }
+more_shards() { [ "$(shards)" -gt "$before" ]; }
+interrupted() { # SIGNAL: sent at the first shard of a new clip, while most of it is still unread
+    clip "card-$1/XDROOT/Clip/A001C009.MXF" 180
+    before=$(shards)
+    "$SAFELIGHT" --home "$work/on-set" offload "card-$1" --to camera --roll "I$1" \
+        >.heard 2>&1 </dev/null &
+    child=$!
+    wait_until $child more_shards
+    kill "-$1" $child
+    wait $child
+    is $? 130 || { cat .heard; return 1; }
 }
 for signal in $signals; do
     that "offload__stops_cleanly_on_SIG$signal" interrupted $signal
-    that "offload__completes_what_SIG${signal}_stopped" offload card I$signal
+    that "offload__completes_what_SIG${signal}_stopped" offload card-$signal I$signal
 done
 
 restore_again_and_again() {

@@ -73,6 +73,19 @@ that "keeper_add__says_that_memory_proves_nothing" \
 that "keeper_test__says_that_memory_proves_nothing" says "verify no" abroad keeper test memory
 that "keeper_test__says_that_a_disk_proves" says "verify yes" abroad keeper test a
 sshd stop
-that "keeper_test__waits_for_nobody_who_is_away" \
-    says "connection refused" timeout 20 "$SAFELIGHT" --home "$work/abroad" keeper test lab
+that "keeper_test__says_that_the_connection_is_refused" \
+    says "connection refused" abroad keeper test lab
+connections() { # how often `keeper test` calls a server that hangs up at once
+    python3 - "$port" "$SAFELIGHT" --home "$work/abroad" keeper test lab <<'END'
+import select, socket, subprocess, sys
+server, count = socket.create_server(("127.0.0.1", int(sys.argv[1]))), 0
+command = subprocess.Popen(sys.argv[2:], stdin=subprocess.DEVNULL, stdout=sys.stderr)
+while command.poll() is None:
+    if select.select([server], [], [], 0.05)[0]:
+        server.accept()[0].close()
+        count += 1
+print(count)
+END
+}
+that "keeper_test__waits_for_nobody_who_is_away" is "$(connections 2>.heard)" 1
 the_end
