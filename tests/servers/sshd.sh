@@ -159,7 +159,8 @@ start() {
 mkdir -p "$2"
 dir=$(cd "$2" && pwd)
 serves=internal-sftp
-[ -z "${3:-}" ] || serves="/usr/bin/python3 $(cd "$(dirname "$0")/.." && pwd)/$3 $dir"
+[ -z "${3:-}" ] || \
+    serves="SL_SEED=${SL_SEED:-1} /usr/bin/python3 $(cd "$(dirname "$0")/.." && pwd)/$3 $dir"
 case $1 in
 start) start ;;
 stop) stop ;;
