@@ -8,7 +8,8 @@
 #include "base/reporter.h"
 #include "restore/restore.h"
 
-#define CONTENT_BYTES 200000u
+#define CONTENT_BYTES   200000u
+#define DIR_BEFORE_MODE "{\"path\":\"dir\",\"type\":\"folder\",\"mode\":"
 
 #ifdef CHECK_SANITIZED /* takes five times as long; gcc's build tries each */
 #define EVERY 5u
@@ -302,6 +303,13 @@ static void write_mutated(struct hostile *h, uint64_t seed)
     }
 }
 
+/* The destination already has this folder, with a file in it. */
+static void write_closed_folder(struct hostile *h)
+{
+    hostile_text(h, DIR_BEFORE_MODE "%d,\"mtime\":[1700000000,5]}\n", 0600);
+    hostile_file(h, "\"path\":\"dir/a\"", 0, content, 0, 400);
+}
+
 /* Writes every roll; returns the number of the first that may be restored. */
 static unsigned write_all(struct hostile *h)
 {
@@ -335,6 +343,8 @@ static unsigned write_all(struct hostile *h)
         write_mutated(h, first_seed + i);
         end_roll(h);
     }
+    write_closed_folder(h);
+    end_roll(h);
     return first;
 }
 
@@ -363,6 +373,20 @@ static bool link_says(const struct world *w, const char *name, const char *to)
 
     text[len > 0 ? len : 0] = '\0';
     return strcmp(text, to) == 0 || world_differ(name, "is another link, or none");
+}
+
+/* A folder gets the mode in the manifest even if it existed, and that mode may shut its owner out.
+ * Reopens "dir" in that case only, so box_is_whole() fails if anything else closed it. */
+static void reopen_if_signed(const struct world *w, const char *manifest)
+{
+    const char *line = strstr(manifest, DIR_BEFORE_MODE), *path = world_path(w, "box/dest/dir");
+    struct stat st;
+
+    if (line == NULL || lstat(path, &st) != 0 || !S_ISDIR(st.st_mode))
+        return;
+    unsigned long mode = strtoul(line + strlen(DIR_BEFORE_MODE), NULL, 10);
+    if ((st.st_mode & 0777) == (mode & 0777))
+        world_must(chmod(path, st.st_mode | S_IRWXU) == 0, path);
 }
 
 /* Nothing around it was touched, and nothing that stood in it either. */
@@ -478,6 +502,7 @@ static void one(struct insider *in, unsigned number, bool must_refuse, unsigned 
     CHECK(rc == SL_OK || rc == SL_E_BROKEN || rc == SL_E_SYSTEM);
     CHECK(rc == SL_OK || in->err.text[0] != '\0');
     CHECK(!must_refuse || (rc == SL_E_BROKEN && r.files == 0 && r.folders == 0));
+    reopen_if_signed(in->w, manifests[number]);
     CHECK(box_is_whole(in->w));
     CHECK(judge_folder(open(world_path(in->w, "box/dest"), O_RDONLY | O_DIRECTORY | O_CLOEXEC),
                        manifests[number], 0));
