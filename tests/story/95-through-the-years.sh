@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+use_seed 1
 
 server() { sh "$SL_SOURCE/tests/servers/$1.sh" "$2" "$work/$1"; }
 trap 'server keep stop >/dev/null 2>&1; server sshd stop >/dev/null 2>&1; tidy' EXIT
@@ -76,7 +77,7 @@ that "  and_says_so" heard "health: good: any 3 of 6"
 rot() { # FOLDER: every shard, and every third entry
     find "$1" -type f -path '*/f/??/*' >.rotten
     [ "$(wc -l <.rotten)" -ge 3 ] || return 1
-    find "$1" -type f -path '*/s/??/*' | sed -n '1~3p' >>.rotten
+    pick_files 9999 "$1" -type f -path '*/s/??/*' | sed -n '1~3p' >>.rotten
     while read -r object; do chmod u+w "$object" && flip "$object" 30000; done <.rotten
 }
 that "the_keep_server__rots" rot keep/root
