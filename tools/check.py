@@ -145,7 +145,7 @@ def named_tests(runner: Runner, chosen: argparse.Namespace) -> None:
     suites = {suite for test in tests for suite in test.suites}
     if not suites.isdisjoint(SECOND_TIER):
         install("sanitizers", "linters", "second", *["wine"] * ("wine" in suites),
-                *["all", "proofs"] * chosen.all)
+                *["all"] * chosen.all, *["proofs"] * any(test.name == "proofs" for test in tests))
     if suites & {"browser", "wine"} and not cross_compile(runner, "page"):
         return
     if "wine" in suites and not cross_compile(runner, "windows"):
