@@ -23,36 +23,34 @@
 #define SHOWN_WORD  "safelight_entry"
 #define SHOWN_FIRST 1
 
+static const enum sl_entry_belief BELIEFS[] = {
+    [SL_TRUST_UNKNOWN] = SL_BELIEF_UNKNOWN_AUTHOR,
+    [SL_TRUST_YES] = SL_BELIEF_YES,
+    [SL_TRUST_UNKNOWN_AUTHOR] = SL_BELIEF_UNKNOWN_AUTHOR,
+    [SL_TRUST_REVOKED] = SL_BELIEF_REVOKED,
+    [SL_TRUST_NOT_ALLOWED] = SL_BELIEF_NOT_ALLOWED,
+    [SL_TRUST_CONVICTED] = SL_BELIEF_CONVICTED,
+    [SL_TRUST_MALFORMED] = SL_BELIEF_MALFORMED,
+    [SL_TRUST_UNKNOWN_KIND] = SL_BELIEF_UNKNOWN_KIND,
+};
+
 static const char *const KINDS[SL_ENTRY_KIND_LAST + 1] = {
-    [SL_ENTRY_FOUNDING] = "founding",
-    [SL_ENTRY_OPENED] = "opened",
-    [SL_ENTRY_CLOSED] = "closed",
-    [SL_ENTRY_PART] = "part",
-    [SL_ENTRY_AUTHOR] = "author",
-    [SL_ENTRY_LOCKER] = "locker",
-    [SL_ENTRY_KEEPER] = "keeper",
-    [SL_ENTRY_CHECKPOINT] = "checkpoint",
-    [SL_ENTRY_GRANT] = "grant",
-    [SL_ENTRY_REQUEST] = "request",
-    [SL_ENTRY_ANSWER] = "answer",
-    [SL_ENTRY_ACCEPTED] = "accepted",
-    [SL_ENTRY_REVOKED] = "revoked",
-    [SL_ENTRY_VERDICT] = "verdict",
-    [SL_ENTRY_VOICE] = "voice",
-    [SL_ENTRY_TEXT] = "text",
-    [SL_ENTRY_SAID] = "said",
-    [SL_ENTRY_ALIVE] = "alive",
-    [SL_ENTRY_BELIEVED] = "believed",
-    [SL_ENTRY_RIGHT] = "right",
-    [SL_ENTRY_MOVED] = "moved",
-    [SL_ENTRY_DEALT] = "dealt",
-    [SL_ENTRY_WAY_BACK] = "way-back",
-    [SL_ENTRY_YES] = "yes",
-    [SL_ENTRY_ORDER] = "order",
-    [SL_ENTRY_TELLING] = "telling",
-    [SL_ENTRY_DATED] = "dated",
-    [SL_ENTRY_QUALIFICATION] = "qualification",
-    [SL_ENTRY_LOCKER_NAME] = "locker-name",
+    [SL_ENTRY_FOUNDING] = "founding", [SL_ENTRY_OPENED] = "opened",
+    [SL_ENTRY_CLOSED] = "closed",     [SL_ENTRY_PART] = "part",
+    [SL_ENTRY_AUTHOR] = "author",     [SL_ENTRY_LOCKER] = "locker",
+    [SL_ENTRY_KEEPER] = "keeper",     [SL_ENTRY_CHECKPOINT] = "checkpoint",
+    [SL_ENTRY_GRANT] = "grant",       [SL_ENTRY_REQUEST] = "request",
+    [SL_ENTRY_ANSWER] = "answer",     [SL_ENTRY_ACCEPTED] = "accepted",
+    [SL_ENTRY_REVOKED] = "revoked",   [SL_ENTRY_VERDICT] = "verdict",
+    [SL_ENTRY_VOICE] = "voice",       [SL_ENTRY_TEXT] = "text",
+    [SL_ENTRY_SAID] = "said",         [SL_ENTRY_ALIVE] = "alive",
+    [SL_ENTRY_BELIEVED] = "believed", [SL_ENTRY_RIGHT] = "right",
+    [SL_ENTRY_MOVED] = "moved",       [SL_ENTRY_DEALT] = "dealt",
+    [SL_ENTRY_WAY_BACK] = "way-back", [SL_ENTRY_YES] = "yes",
+    [SL_ENTRY_ORDER] = "order",       [SL_ENTRY_TELLING] = "telling",
+    [SL_ENTRY_DATED] = "dated",       [SL_ENTRY_QUALIFICATION] = "qualification",
+    [SL_ENTRY_BUNDLE] = "bundle",     [SL_ENTRY_MISREAD] = "misread",
+    [SL_ENTRY_DECISION] = "decision", [SL_ENTRY_LOCKER_NAME] = "locker-name",
 };
 
 static const char *kind_word(uint32_t kind)
@@ -109,7 +107,7 @@ static sl_rc tell_entry(const struct sl_journal *j, size_t entry, sl_entry_each 
                                   .number = e.number,
                                   .claimed = e.claimed,
                                   .keepers = (unsigned)__builtin_popcount(e.held),
-                                  .belief = e.belief };
+                                  .belief = BELIEFS[e.trust] };
 
     SL_TRY(id_of(j, &e, line.id, err));
     memcpy(line.session, s.explained.session, sizeof line.session);

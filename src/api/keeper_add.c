@@ -50,7 +50,7 @@ static sl_rc draw_shard(const struct sl_vault *v, const struct sl_journal *j, ui
     for (size_t n = 0; n < j->entry_count; n++) {
         const struct sl_journal_entry e = sl_entry_at(j, n);
         const struct sl_journal_session s = sl_session_at(j, e.session);
-        const uint8_t level = e.belief != SL_BELIEF_YES ? IN_A_SESSION
+        const uint8_t level = e.trust != SL_TRUST_YES   ? IN_A_SESSION
                               : e.kind != SL_ENTRY_PART ? IN_A_TRUSTED_SESSION
                                                         : WITH_FOOTAGE;
         for (size_t i = 0; i < s.explained.seat_count && s.role != 0; i++)
@@ -131,7 +131,7 @@ static bool is_said(struct sl_journal *j, const struct sl_keeper_info *info)
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed = { 0 };
-        if (e->belief != SL_BELIEF_YES ||
+        if (e->trust != SL_TRUST_YES ||
             (e->kind != SL_ENTRY_KEEPER && e->kind != SL_ENTRY_FOUNDING) ||
             sl_journal_care(j, e, &care, NULL) != SL_OK)
             continue;
@@ -190,7 +190,7 @@ static sl_rc measure(const struct sl_journal *j, struct sl_filled *ret, struct s
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
         ret->slips += sl_session_at(j, e.session).role != 0 ? 1 : 0;
-        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+        if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES)
             ret->shards += e.pack_count;
     }
     ret->bytes = ret->shards * SL_FULL_BYTES + ret->slips * SL_SLIP_BYTES;

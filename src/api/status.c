@@ -224,7 +224,7 @@ static unsigned count_requests(const struct sl_vault *v, struct sl_journal *j)
     for (size_t i = 0; i < j->words.count; i++) {
         const struct sl_journal_entry *e = &j->words.at[i];
         bool answered = false;
-        if (e->kind != SL_ENTRY_REQUEST || e->belief != SL_BELIEF_YES || e->says->by.revoked)
+        if (e->kind != SL_ENTRY_REQUEST || e->trust != SL_TRUST_YES || e->says->by.revoked)
             continue;
         for (size_t k = 0; k < j->words.count && v->role == SL_ROLE_TRUSTEE; k++)
             answered |=

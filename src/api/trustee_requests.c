@@ -472,7 +472,7 @@ static void add_text(const struct sl_journal_entry *e, struct search *s)
 /* An ID is its author's choice: what nobody believes any more speaks against it, too. */
 static void add_request(struct desk *d, const struct sl_journal_entry *e, struct search *s)
 {
-    bool counts = e->belief == SL_BELIEF_YES;
+    bool counts = e->trust == SL_TRUST_YES;
     char hash[SL_REQUEST_ID_TEXT], id[SL_FOLDER_TEXT];
     struct paper p = { 0 };
 

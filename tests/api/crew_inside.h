@@ -165,8 +165,7 @@ static inline unsigned inside_count(struct inside *in, uint32_t kind)
 
     inside_must(in, sl_vault_journal(in->sl, &in->o, false, &j, &in->err), "journal");
     for (size_t i = 0; i < j->entry_count; i++)
-        count +=
-            sl_entry_at(j, i).kind == kind && sl_entry_at(j, i).belief == SL_BELIEF_YES ? 1 : 0;
+        count += sl_entry_at(j, i).kind == kind && sl_entry_at(j, i).trust == SL_TRUST_YES ? 1 : 0;
     return count;
 }
 

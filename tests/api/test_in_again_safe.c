@@ -281,7 +281,7 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
         struct sl_journal_entry e = sl_entry_at(j, i);
         if (e.session != sl_roll_part(j, &first, 0).session)
             continue;
-        e.belief = SL_BELIEF_REVOKED;
+        e.trust = SL_TRUST_REVOKED;
         e.readable = false;
         sl_entry_keep(j, &e);
     }

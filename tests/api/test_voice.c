@@ -208,7 +208,7 @@ static void trustee__speaks_for_nobody_else(void) /* VOICE-11 */
     size_t found = 0;
     for (size_t i = 0; i < j->entry_count; i++)
         found += sl_entry_at(j, i).kind == SL_ENTRY_SAID &&
-                 sl_entry_at(j, i).belief == SL_BELIEF_MALFORMED;
+                 sl_entry_at(j, i).trust == SL_TRUST_MALFORMED;
     CHECK_EQ(found, 1);
     inside_leave(&in);
     crew_end(&c);

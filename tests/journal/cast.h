@@ -352,7 +352,7 @@ static inline int cast_belief(const struct sl_journal *j, const struct sl_writin
 {
     const struct sl_journal_entry *e = cast_entry(j, w, number);
 
-    return e != NULL ? (int)e->belief : -1;
+    return e != NULL ? (int)e->trust : -1;
 }
 
 /* How far the session has come, as others name it: `number` counts entries. */

@@ -40,7 +40,7 @@ static inline bool said_alike(const struct sl_journal *j, const struct sl_journa
     const struct entry_link x = said_link(j, a), y = said_link(k, b);
 
     if (a->kind != b->kind || a->claimed != b->claimed || a->has_body != b->has_body ||
-        a->malformed != b->malformed || a->founds != b->founds || a->belief != b->belief ||
+        a->malformed != b->malformed || a->founds != b->founds || a->trust != b->trust ||
         a->readable != b->readable || a->locker != b->locker ||
         memcmp(x.hash, y.hash, sizeof x.hash) != 0 ||
         memcmp(x.previous, y.previous, sizeof x.previous) != 0)

@@ -42,7 +42,7 @@ static void is_as_written(const struct scene *s, const struct sl_journal *j)
         const struct sl_roll roll = sl_roll_at(j, i);
         const size_t session = sl_roll_part(j, &roll, 0).session;
         CHECK(roll.whole && sl_journal_same_key(sl_session_at(j, session).explained.author, kit));
-        CHECK_EQ(sl_entry_at(j, sl_journal_find(j, session, 2)).belief, SL_BELIEF_YES);
+        CHECK_EQ(sl_entry_at(j, sl_journal_find(j, session, 2)).trust, SL_TRUST_YES);
     }
 }
 

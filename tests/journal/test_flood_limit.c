@@ -46,7 +46,7 @@ static void limit__a_flood_under_drawn_keys_is_counted_and_left_out(void)
     CHECK_EQ(j->unbelieved, SL_DOUBTED_SESSIONS_MAX + OVER);
     CHECK_EQ(j->entry_count, 3 + 2 + SL_DOUBTED_SESSIONS_MAX);
     CHECK(strcmp(j->over_text, "unauthorised keys") == 0);
-    CHECK_EQ(cast_belief(j, w, 1), SL_BELIEF_YES);
+    CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_YES);
     for (size_t i = 0; i < j->entry_count; i++) { /* each is still found where it lies */
         const struct sl_journal_entry e = sl_entry_at(j, i);
         struct sl_object name;
@@ -80,9 +80,9 @@ static void limit__a_flood_pushes_out_nothing_that_others_have_seen(void)
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->roll_count, 1);
-    CHECK_EQ(cast_belief(j, listed, 1), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, held, 1), SL_BELIEF_REVOKED);
-    CHECK_EQ(cast_belief(j, seen, 0), SL_BELIEF_REVOKED);
+    CHECK_EQ(cast_belief(j, listed, 1), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, held, 1), SL_TRUST_REVOKED);
+    CHECK_EQ(cast_belief(j, seen, 0), SL_TRUST_REVOKED);
     CHECK_EQ(j->over_sessions, OVER + 2); /* for the two that were kept before it */
     CHECK(strcmp(j->over_text, "'set'") == 0);
     sl_writing_free(listed);

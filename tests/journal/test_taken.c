@@ -41,8 +41,8 @@ static void believed_are(const struct scene *s, uint64_t count)
     SL_AUTO_FREE(journal) *j = pen_read(&s->c.pen, true);
 
     for (uint64_t i = 0; i < 3; i++) {
-        CHECK_EQ(cast_belief(j, s->seen, i), i < count ? SL_BELIEF_YES : SL_BELIEF_REVOKED);
-        CHECK_EQ(cast_belief(j, s->later, i), SL_BELIEF_REVOKED);
+        CHECK_EQ(cast_belief(j, s->seen, i), i < count ? SL_TRUST_YES : SL_TRUST_REVOKED);
+        CHECK_EQ(cast_belief(j, s->later, i), SL_TRUST_REVOKED);
     }
     CHECK_EQ(j->roll_count, count > 1 ? 1 : 0);
     CHECK_EQ(j->unbelieved, 6 - count);
@@ -108,8 +108,8 @@ static void revoked__lets_the_finder_of_a_kit_change_nothing(void)
     s.seen->previous[0] ^= 1; /* and goes on with what was believed, from another past */
     cast_writes(&s.c, s.seen, SL_ENTRY_OPENED);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK_EQ(cast_belief(j, thief, 0), SL_BELIEF_REVOKED);
-    CHECK_EQ(cast_belief(j, thief, 1001), SL_BELIEF_REVOKED);
+    CHECK_EQ(cast_belief(j, thief, 0), SL_TRUST_REVOKED);
+    CHECK_EQ(cast_belief(j, thief, 1001), SL_TRUST_REVOKED);
     CHECK_EQ(j->gaps, 0);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->roll_count, 1);
@@ -140,7 +140,7 @@ static void revoked__takes_nothing_from_other_authors(void)
     cast_writes(&s.c, member, SL_ENTRY_OPENED);
     cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, NULL, 0);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK_EQ(cast_belief(j, member, 0), SL_BELIEF_YES);
+    CHECK_EQ(cast_belief(j, member, 0), SL_TRUST_YES);
     CHECK(!cast_session(j, member)->revoked);
     sl_writing_free(member);
     scene_end(&s);
@@ -160,7 +160,7 @@ static void revoked__cannot_be_a_trustee_or_the_maker(void)
     cast_writes(&c, trustee, SL_ENTRY_ANSWER);
     pen_names_author(&c.pen, c.pen.maker, &c.stranger, SL_ROLE_MEMBER);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, trustee, 0), SL_BELIEF_YES);
+    CHECK_EQ(cast_belief(j, trustee, 0), SL_TRUST_YES);
     CHECK_EQ(j->unbelieved, 0);
     CHECK(!cast_session(j, c.pen.maker)->revoked);
     sl_writing_free(trustee);
@@ -257,8 +257,8 @@ static void believed__is_one_roll_and_no_other(void)
     believes(&s, s.later);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     for (uint64_t i = 0; i < 3; i++) {
-        CHECK_EQ(cast_belief(j, s.later, i), SL_BELIEF_YES);
-        CHECK_EQ(cast_belief(j, s.seen, i), SL_BELIEF_REVOKED);
+        CHECK_EQ(cast_belief(j, s.later, i), SL_TRUST_YES);
+        CHECK_EQ(cast_belief(j, s.seen, i), SL_TRUST_REVOKED);
     }
     CHECK(j->roll_count == 1 && j->revoked_count == 1);
     scene_end(&s);
@@ -274,8 +274,8 @@ static void believed__is_nothing_that_comes_later(void)
     believes(&s, s.later);
     cast_writes(&s.c, s.later, SL_ENTRY_PART);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK_EQ(cast_belief(j, s.later, 2), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, s.later, 3), SL_BELIEF_REVOKED);
+    CHECK_EQ(cast_belief(j, s.later, 2), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, s.later, 3), SL_TRUST_REVOKED);
     CHECK(j->roll_count == 1 && j->revoked_count == 2);
     scene_end(&s);
 }
@@ -290,7 +290,7 @@ static void believed__of_a_key_in_use_changes_nothing(void)
     CHECK_EQ(cast_believed(&s.c.capture, &s.heads[1], 1, &body), SL_OK);
     pen_care(&s.c.pen, s.c.pen.maker, SL_ENTRY_BELIEVED, sl_buf_view(&body), PEN_ALL);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK_EQ(cast_belief(j, s.seen, 2), SL_BELIEF_YES);
+    CHECK_EQ(cast_belief(j, s.seen, 2), SL_TRUST_YES);
     CHECK(!cast_session(j, s.seen)->revoked && j->unbelieved == 0 && j->revoked_count == 0);
     scene_end(&s);
 }
@@ -307,8 +307,8 @@ static void believed__is_nothing_by_anybody_elses_word(void)
     CHECK_EQ(cast_believed(&s.c.capture, &s.heads[3], 1, &body), SL_OK);
     pen_care(&s.c.pen, member, SL_ENTRY_BELIEVED, sl_buf_view(&body), PEN_ALL);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK_EQ(cast_belief(j, member, 0), SL_BELIEF_NOT_ALLOWED);
-    CHECK_EQ(cast_belief(j, s.seen, 1), SL_BELIEF_REVOKED);
+    CHECK_EQ(cast_belief(j, member, 0), SL_TRUST_NOT_ALLOWED);
+    CHECK_EQ(cast_belief(j, s.seen, 1), SL_TRUST_REVOKED);
     sl_writing_free(member);
     scene_end(&s);
 }

@@ -13,31 +13,31 @@
 /* y: may. Kinds from 1: founding, opened, closed, part, author,
  * locker, keeper, checkpoint, grant, request, answer, accepted, revoked, verdict, voice, text,
  * said, alive, believed, right, moved, dealt, way back, yes, order, telling, dated, locker name,
- * qualification. */
-#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyyy"
-#define CAPTURES "nyyynnnnnnnnnynnnnnnnnnnnynny"
-#define MEMBERS  "nyyynnnyyynnnynynynnnnynyyyny"
-#define TRUSTEES "nyynnnnynnyynnyyyynnnyyyyyynn"
+ * qualification, bundle, misread, decision. */
+#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyyyyyy"
+#define CAPTURES "nyyynnnnnnnnnynnnnnnnnnnnynnyyyn"
+#define MEMBERS  "nyyynnnyyynnnynynynnnnynyyynyyyn"
+#define TRUSTEES "nyynnnnynnyynnyyyynnnyyyyyynnynn"
 
 static const char *const kind_names[SL_ENTRY_KIND_LAST] = {
-    "founding", "opened",     "closed", "part",        "author",        "locker",
-    "keeper",   "checkpoint", "grant",  "request",     "answer",        "accepted",
-    "revoked",  "verdict",    "voice",  "text",        "said",          "alive",
-    "believed", "right",      "moved",  "dealt",       "way back",      "yes",
-    "order",    "telling",    "dated",  "locker name", "qualification",
+    "founding",      "opened",   "closed",  "part",     "author",   "locker",  "keeper",
+    "checkpoint",    "grant",    "request", "answer",   "accepted", "revoked", "verdict",
+    "voice",         "text",     "said",    "alive",    "believed", "right",   "moved",
+    "dealt",         "way back", "yes",     "order",    "telling",  "dated",   "locker name",
+    "qualification", "bundle",   "misread", "decision",
 };
 
 /* A session writes one entry of every kind, in order; of those that its author may write each is
  * believed and each other is `otherwise`. An unknown kind comes last. */
 static void cells(const char *who, const struct cast *c, struct sl_writing *w, const char *may,
-                  enum sl_entry_belief otherwise)
+                  enum sl_trust otherwise)
 {
     CHECK_EQ(strlen(may), SL_ENTRY_KIND_LAST);
     for (uint32_t kind = 1; kind <= UNKNOWN_KIND; kind++)
         cast_writes(c, w, kind);
     SL_AUTO_FREE(journal) *j = pen_read(&c->pen, true);
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++) {
-        int want = may[kind - 1] == 'y' ? (int)SL_BELIEF_YES : (int)otherwise;
+        int want = may[kind - 1] == 'y' ? (int)SL_TRUST_YES : (int)otherwise;
         int have = cast_belief(j, w, kind - 1);
         if (have == want)
             continue;
@@ -45,7 +45,7 @@ static void cells(const char *who, const struct cast *c, struct sl_writing *w, c
         check_that(0, "believed as the table says", __FILE__, __LINE__);
     }
     CHECK_EQ(cast_belief(j, w, UNKNOWN_KIND - 1),
-             otherwise == SL_BELIEF_NOT_ALLOWED ? (int)SL_BELIEF_UNKNOWN_KIND : (int)otherwise);
+             otherwise == SL_TRUST_NOT_ALLOWED ? (int)SL_TRUST_UNKNOWN_KIND : (int)otherwise);
     CHECK_EQ(j->unknown_kinds, 1);
     size_t believed = 0;
     for (const char *m = may; *m != '\0'; m++)
@@ -59,12 +59,12 @@ static void journal__believes_each_kind_of_the_makers_but_answers(void)
     struct cast c;
 
     cast_new(&c);
-    cells("maker", &c, c.pen.maker, MAKERS, SL_BELIEF_NOT_ALLOWED);
+    cells("maker", &c, c.pen.maker, MAKERS, SL_TRUST_NOT_ALLOWED);
     cast_end(&c);
 }
 
 static void row(const char *who, struct cast *c, struct sl_sign_key *key, const char *may,
-                enum sl_entry_belief otherwise)
+                enum sl_trust otherwise)
 {
     struct sl_writing *w = pen_author(&c->pen, key);
 
@@ -78,7 +78,7 @@ static void journal__believes_of_a_capture_machine_rolls_only(void)
 
     cast_new(&c);
     cast_begin(&c);
-    row("capture", &c, &c.capture, CAPTURES, SL_BELIEF_NOT_ALLOWED);
+    row("capture", &c, &c.capture, CAPTURES, SL_TRUST_NOT_ALLOWED);
     cast_end(&c);
 }
 
@@ -88,7 +88,7 @@ static void journal__believes_of_a_member_rolls_checkpoints_grants_and_requests(
 
     cast_new(&c);
     cast_begin(&c);
-    row("member", &c, &c.member, MEMBERS, SL_BELIEF_NOT_ALLOWED);
+    row("member", &c, &c.member, MEMBERS, SL_TRUST_NOT_ALLOWED);
     cast_end(&c);
 }
 
@@ -98,12 +98,12 @@ static void journal__believes_of_a_trustee_answers_acceptances_and_checkpoints(v
         struct cast c;
         cast_new(&c);
         cast_begin(&c);
-        row("trustee", &c, &c.trustees[i], TRUSTEES, SL_BELIEF_NOT_ALLOWED);
+        row("trustee", &c, &c.trustees[i], TRUSTEES, SL_TRUST_NOT_ALLOWED);
         cast_end(&c);
     }
 }
 
-#define NOTHING "nnnnnnnnnnnnnnnnnnnnnnnnnnnnn"
+#define NOTHING "nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn"
 
 static void journal__believes_nothing_of_a_stranger(void)
 {
@@ -111,7 +111,7 @@ static void journal__believes_nothing_of_a_stranger(void)
 
     cast_new(&c);
     cast_begin(&c);
-    row("stranger", &c, &c.stranger, NOTHING, SL_BELIEF_UNKNOWN_AUTHOR);
+    row("stranger", &c, &c.stranger, NOTHING, SL_TRUST_UNKNOWN_AUTHOR);
     cast_end(&c);
 }
 
@@ -123,7 +123,7 @@ static void journal__believes_nothing_of_a_trustee_of_no_quorum(void)
     cast_new(&c);
     cast_begin(&c);
     c.pen.vault->quorum_bytes = c.pen.vault->trustee_count = 0;
-    row("no trustee", &c, &c.trustees[0], NOTHING, SL_BELIEF_UNKNOWN_AUTHOR);
+    row("no trustee", &c, &c.trustees[0], NOTHING, SL_TRUST_UNKNOWN_AUTHOR);
     cast_end(&c);
 }
 
@@ -135,7 +135,7 @@ static void journal__believes_nothing_of_a_key_taken_back(void)
         cast_begin(&c);
         struct sl_sign_key *key = member != 0 ? &c.member : &c.capture;
         cast_takes_back(&c, c.pen.maker, key, NULL, 0);
-        row("taken back", &c, key, NOTHING, SL_BELIEF_REVOKED);
+        row("taken back", &c, key, NOTHING, SL_TRUST_REVOKED);
         cast_end(&c);
     }
 }
@@ -163,9 +163,9 @@ static void journal__believes_nothing_of_a_convicted_session(void)
         SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
         CHECK_EQ(j->convicted, 1);
         for (uint64_t number = 0; number < SL_ENTRY_KIND_LAST; number++)
-            CHECK_EQ(cast_belief(j, w, number), SL_BELIEF_CONVICTED);
-        CHECK_EQ(cast_belief(j, other, 0), SL_BELIEF_YES);
-        CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_BELIEF_YES);
+            CHECK_EQ(cast_belief(j, w, number), SL_TRUST_CONVICTED);
+        CHECK_EQ(cast_belief(j, other, 0), SL_TRUST_YES);
+        CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
         sl_writing_free(w);
         sl_writing_free(other);
         cast_end(&c);
@@ -182,8 +182,8 @@ static void journal__believes_a_founding_only_as_the_first_entry(void)
     cast_begin(&c);
     cast_writes(&c, c.pen.maker, SL_ENTRY_FOUNDING); /* once more, as entry 3 */
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 3), SL_BELIEF_NOT_ALLOWED);
+    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, c.pen.maker, 3), SL_TRUST_NOT_ALLOWED);
     CHECK_EQ(j->unbelieved, 1);
     cast_end(&c);
 }
@@ -200,7 +200,7 @@ static void journal__believes_no_other_founding(void)
              (struct sl_view){ c.founding.at + SL_SALT_BYTES, c.founding.len - SL_SALT_BYTES },
              PEN_ALL);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, w, 0), SL_BELIEF_NOT_ALLOWED);
+    CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_NOT_ALLOWED);
     sl_writing_free(w);
     cast_end(&c);
 }
@@ -217,8 +217,8 @@ static void journal__believes_no_malformed_body_of_any_kind(void)
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++) {
         int want = kind == SL_ENTRY_ANSWER || kind == SL_ENTRY_SAID || kind == SL_ENTRY_DEALT
-                       ? (int)SL_BELIEF_NOT_ALLOWED
-                       : (int)SL_BELIEF_MALFORMED;
+                       ? (int)SL_TRUST_NOT_ALLOWED
+                       : (int)SL_TRUST_MALFORMED;
         CHECK_EQ(cast_belief(j, c.pen.maker, first + kind - 1), want);
     }
     CHECK_EQ(j->gaps, 0);
@@ -235,8 +235,8 @@ static void journal__believes_a_telling_that_is_sealed_to_one_key(void)
     cast_telling(&c, c.pen.maker, 1);
     cast_telling(&c, c.pen.maker, 2);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, c.pen.maker, 1), SL_BELIEF_MALFORMED);
+    CHECK_EQ(cast_belief(j, c.pen.maker, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, c.pen.maker, 1), SL_TRUST_MALFORMED);
     cast_end(&c);
 }
 
@@ -279,9 +279,9 @@ static void journal__believes_a_texts_key_in_its_own_session_alone(void)
     telling_for_trustees(&c, w, &other);
     telling_for_trustees(&c, w, &c.pen.vault->lockers[0].id);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, w, 0), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, w, 1), SL_BELIEF_MALFORMED);
-    CHECK_EQ(cast_belief(j, w, 2), SL_BELIEF_MALFORMED);
+    CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_MALFORMED);
+    CHECK_EQ(cast_belief(j, w, 2), SL_TRUST_MALFORMED);
     sl_writing_free(w);
     cast_end(&c);
 }
@@ -306,8 +306,8 @@ static void journal__lets_only_the_maker_name_and_take_back(void)
         pen_opened(&c.pen, kit, PEN_ALL);
         SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
         bool maker = who == 4;
-        CHECK_EQ(cast_belief(j, named, 0), maker ? SL_BELIEF_YES : SL_BELIEF_UNKNOWN_AUTHOR);
-        CHECK_EQ(cast_belief(j, kit, 0), maker ? SL_BELIEF_REVOKED : SL_BELIEF_YES);
+        CHECK_EQ(cast_belief(j, named, 0), maker ? SL_TRUST_YES : SL_TRUST_UNKNOWN_AUTHOR);
+        CHECK_EQ(cast_belief(j, kit, 0), maker ? SL_TRUST_REVOKED : SL_TRUST_YES);
         sl_writing_free(w);
         sl_writing_free(named);
         sl_writing_free(kit);
@@ -334,8 +334,8 @@ static void journal__takes_nothing_from_a_convicted_session_of_the_makers(void)
     memset(again.previous, 0, sizeof again.previous);
     pen_second(&c.pen, &again, SL_ENTRY_CLOSED);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, named, 0), SL_BELIEF_UNKNOWN_AUTHOR);
-    CHECK_EQ(cast_belief(j, kit, 0), SL_BELIEF_YES);
+    CHECK_EQ(cast_belief(j, named, 0), SL_TRUST_UNKNOWN_AUTHOR);
+    CHECK_EQ(cast_belief(j, kit, 0), SL_TRUST_YES);
     sl_writing_free(w);
     sl_writing_free(named);
     sl_writing_free(kit);
@@ -355,8 +355,8 @@ static void journal__lets_nobody_rename_a_trustee_or_the_maker(void)
     cast_writes(&c, w, SL_ENTRY_ANSWER);
     cast_writes(&c, w, SL_ENTRY_GRANT);
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
-    CHECK_EQ(cast_belief(j, w, 0), SL_BELIEF_YES);
-    CHECK_EQ(cast_belief(j, w, 1), SL_BELIEF_NOT_ALLOWED);
+    CHECK_EQ(cast_belief(j, w, 0), SL_TRUST_YES);
+    CHECK_EQ(cast_belief(j, w, 1), SL_TRUST_NOT_ALLOWED);
     CHECK(strcmp(cast_session(j, w)->author, "t3") == 0);
     CHECK_EQ(cast_session(j, c.pen.maker)->role, SL_ROLE_MAKER);
     sl_writing_free(w);
@@ -389,11 +389,11 @@ static void journal__believes_a_voice_key_only_of_the_trustee_whose_it_is(void)
     static const struct {
         uint8_t number;
         uint32_t epoch;
-        enum sl_entry_belief belief;
+        enum sl_trust belief;
     } rows[] = {
-        { 2, 1, SL_BELIEF_YES },
-        { 3, 1, SL_BELIEF_MALFORMED },
-        { 2, 2, SL_BELIEF_MALFORMED },
+        { 2, 1, SL_TRUST_YES },
+        { 3, 1, SL_TRUST_MALFORMED },
+        { 2, 2, SL_TRUST_MALFORMED },
     };
     struct sl_sign_key key = { 0 };
     struct heirs h;
@@ -413,7 +413,7 @@ static void journal__believes_a_voice_key_only_of_the_trustee_whose_it_is(void)
     }
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
-        CHECK_EQ(cast_belief(j, w, i), rows[i].belief);
+        CHECK_EQ(cast_belief(j, w, i), rows[i].trust);
     sl_writing_free(w);
     sl_secret_free(key.bytes);
     heirs_end(&h);

@@ -141,7 +141,7 @@ static void fill_batch(struct batch *b, const struct sl_table *stops, size_t fir
         b->copies[b->count] = (struct sl_entry_copies){
             .entry = e,
             .position = stop.position,
-            .trusted = e.belief == SL_BELIEF_YES || e.belief == SL_BELIEF_UNKNOWN_KIND,
+            .trusted = e.trust == SL_TRUST_YES || e.trust == SL_TRUST_UNKNOWN_KIND,
         };
     }
 }

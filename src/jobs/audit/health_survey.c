@@ -165,7 +165,7 @@ static void count_session(struct count *c, size_t index)
         sl_table_set_number(c->counted, index, 1);
     for (struct sl_session_walk walk = sl_session_walk(j, index); sl_session_next(&walk, &e);) {
         const struct sl_item item = sl_item_of(first.session, e.number);
-        if (session.role == 0 || (e.belief != SL_BELIEF_YES && e.belief != SL_BELIEF_UNKNOWN_KIND))
+        if (session.role == 0 || (e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND))
             continue;
         copies.listed = e.held;
         copies.damaged = e.wrong & ~e.held;

@@ -275,7 +275,7 @@ sl_rc sl_care_trusted_packs(struct care *c, struct sl_err *err)
     c->packs = sl_pack_runs_none(j);
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+        if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES)
             SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
     }
     return sl_pack_runs_settle(&c->packs, err);

@@ -125,7 +125,7 @@ sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *
     for (size_t i = 0; i < j->words.count && any_wanted(o->vault); i++) {
         const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_err why = { 0 };
-        if (e->kind != SL_ENTRY_RIGHT || e->belief != SL_BELIEF_YES)
+        if (e->kind != SL_ENTRY_RIGHT || e->trust != SL_TRUST_YES)
             continue;
         sl_rc rc = take_one(o->vault, j, e, &any, &why);
         if (rc == SL_E_SYSTEM)

@@ -58,9 +58,9 @@ static sl_rc read_claim(struct sl_journal *j, const struct sl_journal_entry *e,
     const struct sl_keeper_claim said = {
         .info = deed.keeper,
         .entry = e,
-        .backing = e->belief != SL_BELIEF_YES ? SL_BACKED_BY_NOBODY
-                   : e->says->by.revoked      ? SL_BACKED_BY_FORMER
-                                              : SL_BACKED_BY_CURRENT,
+        .backing = e->trust != SL_TRUST_YES ? SL_BACKED_BY_NOBODY
+                   : e->says->by.revoked    ? SL_BACKED_BY_FORMER
+                                            : SL_BACKED_BY_CURRENT,
     };
     if (backs_own(c, &said) || said.backing == SL_BACKED_BY_NOBODY)
         return SL_OK;
@@ -85,8 +85,8 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
         };
     for (size_t i = 0; i < j->words.count; i++) {
         const struct sl_journal_entry *e = &j->words.at[i];
-        const bool trusted = e->belief == SL_BELIEF_YES;
-        const bool cancelled = e->belief == SL_BELIEF_REVOKED && e->says->by.role == SL_ROLE_MAKER;
+        const bool trusted = e->trust == SL_TRUST_YES;
+        const bool cancelled = e->trust == SL_TRUST_REVOKED && e->says->by.role == SL_ROLE_MAKER;
         struct sl_err why = { 0 };
         if (e->kind == SL_ENTRY_KEEPER && (trusted || cancelled) &&
             read_claim(j, e, c, &why) != SL_OK && trusted)

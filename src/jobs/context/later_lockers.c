@@ -112,7 +112,7 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     sl_sign_key_public(&o->vault->sign, mine);
     for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
         struct sl_err why = { 0 };
-        if (e->kind != SL_ENTRY_GRANT || e->belief != SL_BELIEF_YES || e->locker >= 0 ||
+        if (e->kind != SL_ENTRY_GRANT || e->trust != SL_TRUST_YES || e->locker >= 0 ||
             !sl_same(e->says->to, mine, sizeof mine))
             continue;
         const struct sl_journal_later *l = sl_journal_later(j, &e->says->locker);

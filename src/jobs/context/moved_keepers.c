@@ -33,7 +33,7 @@ const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct 
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed;
-        if (e->kind != SL_ENTRY_MOVED || e->belief != SL_BELIEF_YES ||
+        if (e->kind != SL_ENTRY_MOVED || e->trust != SL_TRUST_YES ||
             (last != NULL && !is_later(e, last)) || /* DEED-21 */
             sl_journal_care(j, e, &care, NULL) != SL_OK ||
             sl_moved_deed_read(sl_buf_view(&care), &deed, NULL) != SL_OK ||

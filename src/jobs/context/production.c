@@ -278,7 +278,7 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     for (size_t i = 0; i < j->words.count && o->vault->person != NULL; i++) {
         const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_err why = { 0 };
-        if (e->kind != SL_ENTRY_GRANT || e->belief != SL_BELIEF_YES || e->locker < 0 ||
+        if (e->kind != SL_ENTRY_GRANT || e->trust != SL_TRUST_YES || e->locker < 0 ||
             o->vault->locker_identities[e->locker] != NULL ||
             !sl_same(e->says->to, mine, sizeof mine) ||
             sl_opened_is_closed(o->home, o->vault, e->locker))

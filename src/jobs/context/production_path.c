@@ -206,7 +206,7 @@ uint64_t sl_vault_shut_parts(const struct sl_journal *j)
 
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        count += e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES && !e.readable ? 1 : 0;
+        count += e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES && !e.readable ? 1 : 0;
     }
     return count;
 }

@@ -69,7 +69,7 @@ static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_locker_deed deed;
         struct sl_sealed_locker one;
-        if (e->kind != SL_ENTRY_LOCKER || e->belief != SL_BELIEF_YES)
+        if (e->kind != SL_ENTRY_LOCKER || e->trust != SL_TRUST_YES)
             continue;
         SL_TRY(sl_journal_care(j, e, &body, err));
         if (sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) != SL_OK ||
@@ -215,7 +215,7 @@ sl_rc sl_vault_acceptances(const struct sl_vault *v, struct sl_journal *j,
     for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
         const struct sl_journal_entry *e = &j->words.at[i];
-        if (e->kind != SL_ENTRY_ACCEPTED || e->belief != SL_BELIEF_YES)
+        if (e->kind != SL_ENTRY_ACCEPTED || e->trust != SL_TRUST_YES)
             continue;
         sl_rc rc = sl_journal_care(j, e, &body, unread == SL_OK ? err : NULL);
         if (rc == SL_OK)

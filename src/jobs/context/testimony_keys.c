@@ -35,7 +35,7 @@ bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_
 {
     const struct sl_journal_entry e = sl_entry_at(j, index);
 
-    return e.kind == SL_ENTRY_TELLING && e.belief == SL_BELIEF_YES && !e.unread &&
+    return e.kind == SL_ENTRY_TELLING && e.trust == SL_TRUST_YES && !e.unread &&
            sl_texts_key(j, &e, key, NULL) == SL_OK;
 }
 

@@ -46,7 +46,7 @@ static sl_rc add_lockers(struct sl *sl, const struct sl_journal *j, const uint8_
 
 static bool is_by(const struct sl_journal *j, struct sl_journal_entry e, const uint8_t *key)
 {
-    return e.belief == SL_BELIEF_YES &&
+    return e.trust == SL_TRUST_YES &&
            sl_same(sl_session_at(j, e.session).explained.author, key, SL_SIGN_PUBLIC_BYTES);
 }
 
@@ -62,7 +62,7 @@ static void add_deeds(const struct sl_journal *j, const uint8_t *key, struct sl_
         if (!sl_same(sl_session_at(j, i).explained.author, key, SL_SIGN_PUBLIC_BYTES))
             continue;
         for (struct sl_session_walk w = sl_session_walk(j, i); sl_session_next(&w, &e);)
-            if (e.belief == SL_BELIEF_YES && e.claimed > line->wrote)
+            if (e.trust == SL_TRUST_YES && e.claimed > line->wrote)
                 line->wrote = e.claimed;
     }
     for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
@@ -96,7 +96,7 @@ static sl_rc read_days(struct sl_journal *j, struct keeper_days *ret, struct sl_
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed = { 0 };
-        if (e->kind != SL_ENTRY_MOVED || e->belief != SL_BELIEF_YES)
+        if (e->kind != SL_ENTRY_MOVED || e->trust != SL_TRUST_YES)
             continue;
         SL_TRY(sl_journal_care(j, e, &care, err));
         bool reads = sl_moved_deed_read(sl_buf_view(&care), &deed, NULL) == SL_OK;

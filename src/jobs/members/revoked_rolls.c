@@ -112,10 +112,10 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
 
 static sl_rc must_wait(const struct sl_journal_entry *e, struct sl_err *err)
 {
-    if (e->belief == SL_BELIEF_REVOKED && !e->malformed)
+    if (e->trust == SL_TRUST_REVOKED && !e->malformed)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   e->belief == SL_BELIEF_YES
+                   e->trust == SL_TRUST_YES
                        ? _("this roll is already trusted")
                        : _("this roll cannot be accepted: its journal entry is invalid, or its "
                            "author was not allowed to offload\n"

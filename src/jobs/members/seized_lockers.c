@@ -52,7 +52,7 @@ static bool concerns(const struct sl_journal_entry *e, const uint8_t key[SL_SIGN
  * replaced by requesting it. */
 static bool is_doubtful(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    return e->belief != SL_BELIEF_YES &&
+    return e->trust != SL_TRUST_YES &&
            (e->kind != SL_ENTRY_REQUEST ||
             sl_believed_about(j, SL_ENTRY_ANSWER, e->says->request, NULL) == NULL);
 }

@@ -21,7 +21,7 @@ const struct sl_journal_entry *sl_believed_about(const struct sl_journal *j, uin
 
 bool sl_believed_by(const struct sl_journal_entry *e, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    return e->belief == SL_BELIEF_YES && sl_same(e->says->by.key, key, SL_SIGN_PUBLIC_BYTES);
+    return e->trust == SL_TRUST_YES && sl_same(e->says->by.key, key, SL_SIGN_PUBLIC_BYTES);
 }
 
 bool sl_believed_mine(const struct sl_journal *j, const struct sl_vault *v, uint32_t kind,

@@ -14,7 +14,7 @@ static inline const struct sl_journal_entry *sl_believed(const struct sl_journal
 {
     for (size_t i = e != NULL ? (size_t)(e - j->words.at) + 1 : 0; j != NULL && i < j->words.count;
          i++)
-        if (j->words.at[i].kind == kind && j->words.at[i].belief == SL_BELIEF_YES)
+        if (j->words.at[i].kind == kind && j->words.at[i].trust == SL_TRUST_YES)
             return &j->words.at[i];
     return NULL;
 }

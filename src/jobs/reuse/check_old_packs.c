@@ -124,7 +124,7 @@ static sl_rc prove_part(struct opening *o, struct sl_prover *prover, struct sl_e
     bool found = false;
 
     SL_TRY(sl_journal_part_of(f->journal, f->parts[part], &e, &found, err));
-    if (!found || e.belief != SL_BELIEF_YES)
+    if (!found || e.trust != SL_TRUST_YES)
         return SL_OK;
     sl_rc rc = sl_journal_part(f->journal, &e, &body, NULL);
     o->session = sl_session_at(f->journal, e.session);

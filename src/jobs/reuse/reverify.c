@@ -34,7 +34,7 @@ static sl_rc prove_run(struct again *a, struct sl_part_earlier run, struct sl_er
     uint64_t packs[SL_PART_PACKS_MAX];
 
     SL_TRY(sl_journal_part_of(a->journal, run.entry, &e, &found, err));
-    a->proved &= found && e.belief == SL_BELIEF_YES ? sl_prover_entry(a->prover, &e) : 0;
+    a->proved &= found && e.trust == SL_TRUST_YES ? sl_prover_entry(a->prover, &e) : 0;
     for (uint32_t done = 0, some = 0; done < run.pack_count && a->proved != 0; done += some) {
         uint64_t before = a->packs;
         for (some = 0; some < SL_PART_PACKS_MAX && done + some < run.pack_count; some++)

@@ -30,7 +30,7 @@ static void put_together(const struct sl_told_all *all, struct sl_account *a)
 {
     for (size_t i = 0; i < all->count; i++) {
         const struct sl_told *t = &all->at[i];
-        if (t != a->told && is(t, "told") && t->entry->belief == SL_BELIEF_YES &&
+        if (t != a->told && is(t, "told") && t->entry->trust == SL_TRUST_YES &&
             same(t->id, a->told->id))
             a->twice = true;
         if (is(t, "file") && sl_told_is_about(t, a->told) &&

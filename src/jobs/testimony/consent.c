@@ -100,7 +100,7 @@ static sl_rc collect(const struct sl_told_all *all, const struct sl_told *text,
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
         void *at = ret->at;
-        if (t->entry->belief != SL_BELIEF_YES || !sorts(t, text))
+        if (t->entry->trust != SL_TRUST_YES || !sorts(t, text))
             continue;
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
@@ -211,8 +211,7 @@ void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct 
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
         const struct sl_entry_says *entry = t->entry->says;
-        if (t->entry->belief != SL_BELIEF_REVOKED || !sorts(t, a->told) ||
-            (a->may & ~allows(t)) == 0)
+        if (t->entry->trust != SL_TRUST_REVOKED || !sorts(t, a->told) || (a->may & ~allows(t)) == 0)
             continue;
         sl_tell(sl, SL_SAY_WARNING,
                 _("'%s' withdrew consent for testimony %.12s, but this does not count because "

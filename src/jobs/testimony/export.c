@@ -56,7 +56,7 @@ static void exporting_clear(struct exporting *e)
 /* By its author's word alone. */
 static bool is_allowed(const struct exporting *e, const struct sl_account *a)
 {
-    return a->sorted != NULL && !a->twice && a->told->entry->belief == SL_BELIEF_YES &&
+    return a->sorted != NULL && !a->twice && a->told->entry->trust == SL_TRUST_YES &&
            (a->may & (e->job->court ? SL_MAY_COURT : SL_MAY_FUND)) != 0;
 }
 
@@ -126,7 +126,7 @@ static bool has_unsorted_addition(const struct exporting *e, const struct sl_acc
 
     for (const struct sl_account *a = all->at; a < all->at + all->count; a++) {
         const struct sl_told *t = a->told;
-        if (t->entry->belief != SL_BELIEF_YES || t->about.len != id.len ||
+        if (t->entry->trust != SL_TRUST_YES || t->about.len != id.len ||
             memcmp(t->about.at, id.at, id.len) != 0 || is_chosen(e, a))
             continue;
         found |= a->sorted == NULL;

@@ -46,7 +46,7 @@ static bool fits(const struct name *n, const struct sl_told *t)
 
 static bool is_trusted(const struct sl_account *a)
 {
-    return a->told->entry->belief == SL_BELIEF_YES;
+    return a->told->entry->trust == SL_TRUST_YES;
 }
 
 static void list_fitting(struct sl *sl, const struct sl_accounts *all, const struct name *n)

@@ -62,7 +62,7 @@ static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct s
         const struct sl_journal_entry *e = a->all.shut_at[i];
         struct sl_sealed_locker key;
         char name[SL_TEXT_NAME];
-        if (e->belief != SL_BELIEF_YES || sl_texts_key(a->journal, e, &key, NULL) != SL_OK ||
+        if (e->trust != SL_TRUST_YES || sl_texts_key(a->journal, e, &key, NULL) != SL_OK ||
             sl_statement_is_copy(a->journal, e))
             continue;
         sl_texts_name(&all, &key.locker, name);

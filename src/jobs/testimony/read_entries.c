@@ -41,7 +41,7 @@ static bool has_own_key(const struct sl_journal *j, const struct sl_journal_entr
 
 bool sl_told_is_about(const struct sl_told *t, const struct sl_told *text)
 {
-    return t->locker == text->locker && t->entry->belief == SL_BELIEF_YES &&
+    return t->locker == text->locker && t->entry->trust == SL_TRUST_YES &&
            t->about.len == text->id.len && memcmp(t->about.at, text->id.at, text->id.len) == 0;
 }
 
@@ -120,7 +120,7 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
         sl_rc rc = read_one(o, j, e, &one, &why);
-        if (rc != SL_OK && rc != SL_E_REFUSED && e->belief == SL_BELIEF_YES &&
+        if (rc != SL_OK && rc != SL_E_REFUSED && e->trust == SL_TRUST_YES &&
             e->says->by.role != SL_ROLE_CAPTURE)
             ret->unreadable++;
         if (rc == SL_OK)

@@ -155,7 +155,7 @@ sl_rc sl_dates_read(struct sl_journal *j, struct sl_view roots, struct sl_kept_r
         ret->at = at;
         struct sl_dated_page *page = &ret->at[ret->count++];
         *page = (struct sl_dated_page){ .bytes = sl_buf_upto(SL_SLIP_BYTES),
-                                        .trusted = e.belief == SL_BELIEF_YES };
+                                        .trusted = e.trust == SL_TRUST_YES };
         if (sl_journal_care(j, &e, &page->bytes, NULL) == SL_OK &&
             sl_dated_read(sl_buf_view(&page->bytes), &page->d, NULL) == SL_OK)
             SL_TRY(sl_dated_judge(page, roots, kept, err));

@@ -112,7 +112,7 @@ sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomple
 static uint32_t holders_of(const struct sl_told_all *all, const char *id)
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++)
-        if (t->entry->belief == SL_BELIEF_YES && sl_view_is(t->id, id))
+        if (t->entry->trust == SL_TRUST_YES && sl_view_is(t->id, id))
             return t->entry->held;
     return 0;
 }

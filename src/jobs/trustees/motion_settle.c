@@ -93,7 +93,7 @@ static bool is_word(const struct sl_journal *j, const struct sl_journal_entry *e
 {
     char alias[SL_ALIAS_MAX + 1];
 
-    if (e->belief != SL_BELIEF_YES)
+    if (e->trust != SL_TRUST_YES)
         return false;
     if (e->kind == SL_ENTRY_REVOKED)
         return sl_journal_role_of(j, e->says->to, alias) != SL_ROLE_MAKER;

@@ -48,8 +48,16 @@ enum sl_entry_kind {
     SL_ENTRY_LOCKER_NAME = 28, /* announces a locker that was created after setup */
     /* qualifies the next verdict: the source is not a card, or the user declared something */
     SL_ENTRY_QUALIFICATION = 29,
-    SL_ENTRY_KIND_LAST = 29, /* at most 31: sets of kinds are bits of a uint32_t */
+    SL_ENTRY_BUNDLE = 30,   /* copies of the entries that a reader needs to trust this session */
+    SL_ENTRY_MISREAD = 31,  /* a roll differs from the card that it was read from */
+    SL_ENTRY_DECISION = 32, /* the administrator decides on the work of a revoked key */
+    SL_ENTRY_KIND_LAST = 32,
 };
+
+typedef uint64_t sl_kind_set; /* bit i: kind i */
+#define SL_KIND(kind) ((sl_kind_set)1 << SL_ENTRY_##kind)
+_Static_assert(SL_ENTRY_KIND_LAST < 8 * sizeof(sl_kind_set), "each kind needs a bit");
+
 bool sl_entry_kind_known(uint32_t kind); /* whether `kind` is one of the above */
 
 struct sl_entry_record {

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "journal/internal.h"
 
-static bool is_among(const struct sl_journal_entry *e, uint32_t kinds)
+static bool is_among(const struct sl_journal_entry *e, sl_kind_set kinds)
 {
     return !e->unread && sl_entry_kind_known(e->kind) && (kinds >> e->kind & 1) != 0;
 }
@@ -28,7 +28,7 @@ static void take_word(const struct sl_journal *j, struct sl_journal_entry e, str
     to->at[to->count++] = e;
 }
 
-sl_rc sl_words_read(const struct sl_journal *j, uint32_t kinds, struct sl_words *ret,
+sl_rc sl_words_read(const struct sl_journal *j, sl_kind_set kinds, struct sl_words *ret,
                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) found = sl_table_of_numbers(j->pager);

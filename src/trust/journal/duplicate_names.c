@@ -19,7 +19,7 @@
 static int64_t day_of_founding(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->words.count; i++)
-        if (j->words.at[i].kind == SL_ENTRY_FOUNDING && j->words.at[i].belief == SL_BELIEF_YES)
+        if (j->words.at[i].kind == SL_ENTRY_FOUNDING && j->words.at[i].trust == SL_TRUST_YES)
             return j->words.at[i].claimed;
     return 0;
 }

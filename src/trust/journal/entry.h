@@ -61,6 +61,19 @@ struct sl_part_says {
     struct sl_part_body body;
 };
 
+/* Like the public enum sl_entry_belief, but zero is not "trusted": a row that could not be read
+ * back from its table is all zeros. */
+enum sl_trust {
+    SL_TRUST_UNKNOWN, /* not judged yet, or lost */
+    SL_TRUST_YES,
+    SL_TRUST_UNKNOWN_AUTHOR,
+    SL_TRUST_REVOKED,
+    SL_TRUST_NOT_ALLOWED,
+    SL_TRUST_CONVICTED,
+    SL_TRUST_MALFORMED,
+    SL_TRUST_UNKNOWN_KIND,
+};
+
 struct sl_journal_entry {
     uint64_t number;
     int64_t claimed;
@@ -74,7 +87,7 @@ struct sl_journal_entry {
     uint32_t wrong;  /* bit i: keeper i holds wrong bytes under this name */
     uint32_t behind; /* bit i: not yet copied to keeper i, which is not a fault */
     int16_t locker;  /* PART, REQUEST, GRANT: index of the locker; -1: unknown */
-    uint8_t belief;  /* enum sl_entry_belief */
+    uint8_t trust;   /* enum sl_trust */
     bool has_body : 1;
     bool malformed : 1; /* its author wrote invalid content; it has no effect */
     bool founds : 1;    /* the hash of its journal body is the production id */
@@ -92,12 +105,12 @@ sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry 
 
 /* ---- control entries (control_entries.c) ---- */
 
-#define SL_KIND(kind) (1u << SL_ENTRY_##kind)
 /* Kinds whose number grows with every card, day or testimony. Entries of all other known kinds are
  * in the journal's `words`. */
 #define SL_KINDS_MANY                                                                              \
     (SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) | SL_KIND(CHECKPOINT) |  \
-     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED) | SL_KIND(QUALIFICATION))
+     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED) | SL_KIND(QUALIFICATION) |                 \
+     SL_KIND(BUNDLE) | SL_KIND(MISREAD))
 
 struct sl_words { /* entries that were read, trusted or not, held in memory with their `says` */
     struct sl_journal_entry *at;
@@ -106,7 +119,7 @@ struct sl_words { /* entries that were read, trusted or not, held in memory with
 };
 /* Loads the entries of these kinds, in journal order. The caller clears *ret, even after a
  * failure. */
-sl_rc sl_words_read(const struct sl_journal *j, uint32_t kinds, struct sl_words *ret,
+sl_rc sl_words_read(const struct sl_journal *j, sl_kind_set kinds, struct sl_words *ret,
                     struct sl_err *err);
 void sl_words_clear(struct sl_words *w);
 /* Returns whether `e` has a smaller hash than `best`, or `best` is NULL. Both must belong to a

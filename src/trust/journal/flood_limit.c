@@ -166,10 +166,11 @@ static void note_ballot(void *who, size_t session)
 /* AUTH-5: no flood displaces its own author's approval, answer, signature or statement. */
 static bool is_decision(const struct sl_journal_entry *e)
 {
-    const uint32_t footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) |
-                             SL_KIND(QUALIFICATION);
+    const sl_kind_set footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) |
+                                SL_KIND(VERDICT) | SL_KIND(QUALIFICATION) | SL_KIND(BUNDLE) |
+                                SL_KIND(MISREAD);
 
-    return e->belief == SL_BELIEF_YES && (footage >> e->kind & 1) == 0;
+    return e->trust == SL_TRUST_YES && (footage >> e->kind & 1) == 0;
 }
 
 /* LOCKER-7: footage may depend on a locker whose entry was cancelled. */
@@ -189,7 +190,7 @@ static sl_rc hear_others(struct sieve *s, struct sl_err *err)
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
         s->refers = e.session;
-        if (e.belief == SL_BELIEF_YES)
+        if (e.trust == SL_TRUST_YES)
             SL_TRY(sl_journal_each_earlier(j, &e, note_referred, s, NULL, err));
         if (is_decision(&e) || names_locker(j, &e))
             vouch(s, e.session);

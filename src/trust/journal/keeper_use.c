@@ -40,7 +40,7 @@ sl_rc sl_journal_keeper_use(const struct sl_journal *j, struct sl_keeper_use **a
     qsort(asked, count, sizeof(void *), by_seat);
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.belief != SL_BELIEF_YES || e.unread ||
+        if (e.trust != SL_TRUST_YES || e.unread ||
             (e.kind != SL_ENTRY_OPENED && e.kind != SL_ENTRY_VERDICT))
             continue;
         const struct sl_journal_session s = sl_session_at(j, e.session);

@@ -81,7 +81,7 @@ static void collect(struct sl_journal *j)
                                       .entry = e,
                                       .author = e->says->by.alias,
                                       .session = e->session,
-                                      .trusted = e->belief == SL_BELIEF_YES };
+                                      .trusted = e->trust == SL_TRUST_YES };
         sl_table_get(&all->parsed, e->says->row, &l.said);
         if (!has_right_id(j, e, &l.said))
             continue;
@@ -351,7 +351,7 @@ sl_rc sl_journal_later_copies(struct sl_journal *j, const struct sl_id *id, bool
 
     SL_TRY(sl_slip_room_make(&room, err));
     for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++)
-        if (e->kind == SL_ENTRY_LOCKER_NAME && e->belief == SL_BELIEF_YES &&
+        if (e->kind == SL_ENTRY_LOCKER_NAME && e->trust == SL_TRUST_YES &&
             sl_id_same(&e->says->locker, id))
             found |= holders(j, e, ~found & ~j->vault->lost, read_back ? &room : NULL);
     SL_TRY(sl_journal_sound(j, err));

@@ -551,7 +551,7 @@ static sl_rc put_together(struct sl_journal *j, bool thorough, struct sl_err *er
     SL_TRY(sl_journal_sort_parts(j, err));
     if (!j->people)
         SL_TRY(sl_journal_make_rolls(j, err));
-    SL_TRY(sl_words_read(j, ~(uint32_t)SL_KINDS_MANY, &j->words, err));
+    SL_TRY(sl_words_read(j, ~SL_KINDS_MANY, &j->words, err));
     return sl_journal_list_later(j, err);
 }
 

@@ -31,7 +31,7 @@ struct choosing {
 
 /* AUTH-4: the text of a motion and a vote count whoever stored them. */
 static enum class class_of(const struct sl_journal_entry *e) {
-    if (e->belief == SL_BELIEF_YES || e->belief == SL_BELIEF_UNKNOWN_KIND) return TRUSTED;
+    if (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_UNKNOWN_KIND) return TRUSTED;
     return e->kind == SL_ENTRY_ORDER || e->kind == SL_ENTRY_YES ? UNTRUSTED_MOTIONS
                                                                 : UNTRUSTED_OTHERS;
 }

@@ -13,24 +13,26 @@
 #include "journal/roles.h"
 
 /* ENTRY-9, the one table: kinds of entry that a role may write; bit = kind. */
-#define MAY(kind) (1u << SL_ENTRY_##kind)
-static const uint32_t ALLOWED[SL_ROLE_LAST + 1] = {
+#define MAY(kind) SL_KIND(kind)
+static const sl_kind_set ALLOWED[SL_ROLE_LAST + 1] = {
     [SL_ROLE_MAKER] = MAY(FOUNDING) | MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(AUTHOR) |
                       MAY(LOCKER) | MAY(KEEPER) | MAY(CHECKPOINT) | MAY(GRANT) | MAY(REQUEST) |
                       MAY(ACCEPTED) /* passed on: a trustee has signed it */ | MAY(REVOKED) |
                       MAY(VERDICT) | MAY(VOICE) /* passed on, too */ | MAY(TEXT) | MAY(ALIVE) |
                       MAY(BELIEVED) | MAY(RIGHT) | MAY(MOVED) | MAY(WAY_BACK) |
                       MAY(YES) /* passed on, too */ | MAY(ORDER) | MAY(TELLING) | MAY(DATED) |
-                      MAY(QUALIFICATION) | MAY(LOCKER_NAME),
-    [SL_ROLE_CAPTURE] =
-        MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TELLING) | MAY(QUALIFICATION),
+                      MAY(QUALIFICATION) | MAY(LOCKER_NAME) | MAY(BUNDLE) | MAY(MISREAD) |
+                      MAY(DECISION),
+    [SL_ROLE_CAPTURE] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TELLING) |
+                        MAY(QUALIFICATION) | MAY(BUNDLE) | MAY(MISREAD),
     [SL_ROLE_MEMBER] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(CHECKPOINT) | MAY(GRANT) |
                        MAY(REQUEST) | MAY(VERDICT) | MAY(TEXT) | MAY(ALIVE) | MAY(WAY_BACK) |
-                       MAY(ORDER) | MAY(TELLING) | MAY(DATED) | MAY(QUALIFICATION),
+                       MAY(ORDER) | MAY(TELLING) | MAY(DATED) | MAY(QUALIFICATION) | MAY(BUNDLE) |
+                       MAY(MISREAD),
     [SL_ROLE_TRUSTEE] = MAY(OPENED) | MAY(CLOSED) | MAY(CHECKPOINT) | MAY(ANSWER) | MAY(ACCEPTED) |
                         MAY(VOICE) | MAY(TEXT) /* when every maker is silent */ | MAY(SAID) |
                         MAY(ALIVE) | MAY(DEALT) | MAY(WAY_BACK) | MAY(YES) | MAY(ORDER) |
-                        MAY(TELLING) | MAY(DATED),
+                        MAY(TELLING) | MAY(DATED) | MAY(BUNDLE),
 };
 
 bool sl_journal_may(enum sl_role role, uint32_t kind)
@@ -118,28 +120,27 @@ static bool is_misnumbered(const struct sl_journal *j, const struct sl_journal_s
     return number != says.trustee || (e->kind == SL_ENTRY_VOICE && epoch != says.epoch);
 }
 
-static enum sl_entry_belief judge_entry(const struct sl_journal *j,
-                                        const struct sl_journal_session *s,
-                                        const struct sl_journal_entry *e)
+static enum sl_trust judge_entry(const struct sl_journal *j, const struct sl_journal_session *s,
+                                 const struct sl_journal_entry *e)
 {
 
     if (s->role == 0)
-        return SL_BELIEF_UNKNOWN_AUTHOR;
+        return SL_TRUST_UNKNOWN_AUTHOR;
     if (s->convicted)
-        return SL_BELIEF_CONVICTED;
+        return SL_TRUST_CONVICTED;
     if (s->outranked && (e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT)) /* SESSION-8 */
-        return SL_BELIEF_NOT_ALLOWED;
+        return SL_TRUST_NOT_ALLOWED;
     if (e->number >= s->believed_below && !(s->role == SL_ROLE_MAKER && e->founds))
-        return SL_BELIEF_REVOKED;
+        return SL_TRUST_REVOKED;
     if (!sl_entry_kind_known(e->kind))
-        return SL_BELIEF_UNKNOWN_KIND;
+        return SL_TRUST_UNKNOWN_KIND;
     if (!sl_journal_may(s->role, e->kind))
-        return SL_BELIEF_NOT_ALLOWED;
+        return SL_TRUST_NOT_ALLOWED;
     if (e->malformed || is_misnumbered(j, s, e))
-        return SL_BELIEF_MALFORMED;
+        return SL_TRUST_MALFORMED;
     if (e->kind == SL_ENTRY_FOUNDING && (e->number != 0 || !e->founds)) /* ENTRY-9 */
-        return SL_BELIEF_NOT_ALLOWED;
-    return SL_BELIEF_YES;
+        return SL_TRUST_NOT_ALLOWED;
+    return SL_TRUST_YES;
 }
 
 /* A hole in a chain: an entry is known, the one before it is not, or is another. What was not read
@@ -167,13 +168,12 @@ static sl_rc judge_entries(struct sl_journal *j, size_t *next, struct sl_err *er
             break;
         struct sl_journal_entry e = sl_entry_at(j, which.entry);
         SL_TRY(sl_journal_link(j, &e, &link, err));
-        e.belief = (uint8_t)judge_entry(j, &s, &e);
+        e.trust = (uint8_t)judge_entry(j, &s, &e);
         sl_entry_keep(j, &e);
         if (!sl_entry_kind_known(e.kind) && !e.unread)
             j->unknown_kinds++;
         else
-            j->unbelieved +=
-                e.belief != SL_BELIEF_YES && e.belief != SL_BELIEF_UNKNOWN_KIND ? 1 : 0;
+            j->unbelieved += e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND ? 1 : 0;
         if (s.role != 0 && e.number < s.believed_below)
             j->gaps += is_gap(&e, &link, *next > first ? &before : NULL, &its) ? 1 : 0;
         if (s.believed && e.number < s.believed_below && !e.unread)

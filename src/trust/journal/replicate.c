@@ -59,7 +59,7 @@ static void excuse(struct sl_journal *j, size_t place, struct sl_journal_entry *
     if (!seat)
         return;
     k->lacks--;
-    if (e->belief != SL_BELIEF_YES && e->belief != SL_BELIEF_UNKNOWN_KIND)
+    if (e->trust != SL_TRUST_YES && e->trust != SL_TRUST_UNKNOWN_KIND)
         return; /* carried nowhere */
     e->behind |= 1u << place;
     sl_entry_keep(j, e);

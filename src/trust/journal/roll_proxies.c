@@ -39,8 +39,7 @@ static struct progress progress_of(const struct sl_journal *j, const struct verd
 /* A verdict on proxy clips always says that something of the card was left out. */
 static bool may_be_on_proxies(const struct verdict *v, bool revoked)
 {
-    return (v->said.flags & SL_VERDICT_NOTHING) == 0 &&
-           (revoked || v->entry.belief == SL_BELIEF_YES);
+    return (v->said.flags & SL_VERDICT_NOTHING) == 0 && (revoked || v->entry.trust == SL_TRUST_YES);
 }
 
 /* Subtract the parts that the run wrote itself, over all its sessions if it was killed and resumed.

@@ -14,15 +14,14 @@
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked)
 {
     return e->kind == SL_ENTRY_PART &&
-           (e->belief == SL_BELIEF_YES ||
-            (revoked && e->belief == SL_BELIEF_REVOKED && !e->malformed));
+           (e->trust == SL_TRUST_YES || (revoked && e->trust == SL_TRUST_REVOKED && !e->malformed));
 }
 
 static bool has_revoked(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.belief == SL_BELIEF_REVOKED && sl_journal_counts_part(&e, true))
+        if (e.trust == SL_TRUST_REVOKED && sl_journal_counts_part(&e, true))
             return true;
     }
     return false;
@@ -33,7 +32,7 @@ struct link { /* a part, by its roll */
     uint64_t number;
     uint8_t hash[SL_SHA256_BYTES], after[SL_SHA256_BYTES];
     uint32_t entry, pack_count;
-    uint8_t belief;
+    uint8_t trust;
     bool last;
     bool nowhere; /* no chain leads from the first part to it */
 };
@@ -116,28 +115,28 @@ static int proofs_of(const struct sl_journal *j, struct link end)
     for (size_t i = sl_journal_first_verdict(j, end.hash);
          sl_journal_verdict_on(j, end.hash, i, &v); i++) {
         int proofs = __builtin_popcount(v.said.proved);
-        if (v.entry.belief == end.belief && proofs > most)
+        if (v.entry.trust == end.trust && proofs > most)
             most = proofs;
     }
     return most;
 }
 
 /* The chain that ends the roll, of several the one that most keepers had proved; else the longest;
- * s.to where there is none. Its last part is of that belief. */
-static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_entry_belief belief)
+ * s.to where there is none. Its last part is of that trust. */
+static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_trust trust)
 {
     size_t best = s.to;
 
     for (size_t i = s.to; i > s.from; i--) {
         const struct link l = link_at(s, i - 1);
-        if (l.belief == belief && l.last && is_chain(s, i - 1) &&
+        if (l.trust == trust && l.last && is_chain(s, i - 1) &&
             (best == s.to || proofs_of(j, l) > proofs_of(j, link_at(s, best))))
             best = i - 1;
     }
     if (best < s.to)
         return best;
     for (size_t i = s.to; i > s.from; i--)
-        if (link_at(s, i - 1).belief == belief && is_chain(s, i - 1))
+        if (link_at(s, i - 1).trust == trust && is_chain(s, i - 1))
             return i - 1;
     return s.to;
 }
@@ -145,7 +144,7 @@ static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_entr
 static sl_rc follow(struct sl_journal *j, struct span s, struct sl_roll *roll, struct sl_err *err)
 {
     struct sl_table *parts = &j->told->parts;
-    size_t i = choose_end(j, s, roll->revoked ? SL_BELIEF_REVOKED : SL_BELIEF_YES);
+    size_t i = choose_end(j, s, roll->revoked ? SL_TRUST_REVOKED : SL_TRUST_YES);
 
     if (i == s.to)
         return SL_OK;
@@ -211,7 +210,7 @@ static sl_rc link_all(const struct sl_journal *j, bool revoked, struct sl_table 
                           .number = says.body.number,
                           .entry = e.index,
                           .pack_count = e.pack_count,
-                          .belief = e.belief,
+                          .trust = e.trust,
                           .last = says.body.last };
         memcpy(l.hash, says.hash, sizeof says.hash);
         memcpy(l.after, says.body.after, sizeof says.body.after);
@@ -233,7 +232,7 @@ static sl_rc add_rolls(struct sl_journal *j, bool revoked, struct sl_table *to, 
             const struct link l = link_at(s, s.to);
             if (!sl_id_same(&l.roll, &roll))
                 break;
-            any |= l.belief == SL_BELIEF_REVOKED;
+            any |= l.trust == SL_TRUST_REVOKED;
         }
         SL_TRY(sl_journal_sound(j, err));
         if (any)

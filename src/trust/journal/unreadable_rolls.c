@@ -46,7 +46,7 @@ static sl_rc add_parts(struct sl_journal *j, size_t session, uint64_t below, str
         SL_TRY(sl_table_add_number(&j->told->parts, e.index, err));
         roll->part_count++;
         roll->packs += e.pack_count;
-        *revoked |= e.belief == SL_BELIEF_REVOKED;
+        *revoked |= e.trust == SL_TRUST_REVOKED;
     }
     return SL_OK;
 }

@@ -11,7 +11,7 @@
 static bool may_count(const struct sl_journal_entry *e)
 {
     return e->kind == SL_ENTRY_VERDICT &&
-           (e->belief == SL_BELIEF_YES || e->belief == SL_BELIEF_REVOKED);
+           (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_REVOKED);
 }
 
 static int by_last_part(const void *a, const void *b, void *nobody)
@@ -60,8 +60,8 @@ static bool speaks_of(const struct sl_journal *j, const struct verdict *v,
     const struct sl_journal_entry last = sl_roll_part(j, roll, roll->part_count - 1);
     const struct sl_verdict_care *said = &v->said;
 
-    return (v->entry.belief == SL_BELIEF_YES ||
-            (roll->revoked && v->entry.belief == SL_BELIEF_REVOKED)) &&
+    return (v->entry.trust == SL_TRUST_YES ||
+            (roll->revoked && v->entry.trust == SL_TRUST_REVOKED)) &&
            said->parts == roll->part_count && said->packs == roll->packs &&
            (roll->locker < 0 || sl_id_same(&said->roll, &roll->id)) &&
            sl_journal_same_key(sl_session_at(j, v->entry.session).explained.author,
