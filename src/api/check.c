@@ -262,7 +262,9 @@ static sl_rc look_at_spool(const struct sl_vault_open *o, struct sl_facts *f, st
     SL_TRY(sl_spool_open(o->home, o->vault, &spool, err));
     for (size_t i = 0; i < o->vault->keeper_count; i++) {
         struct sl_standing *k = &f->keepers[f->keeper_count++];
-        *k = (struct sl_standing){ .seat.info = &o->vault->keepers[i], .sent = SL_HELD_UNHEARD };
+        *k = (struct sl_standing){ .seat.info = &o->vault->keepers[i],
+                                   .sent = SL_HELD_UNHEARD,
+                                   .earlier = SL_HELD_PROVED };
         SL_TRY(sl_spool_count(spool, &k->seat.info->id, &k->waits, err));
     }
     return SL_OK;

@@ -22,3 +22,9 @@ unfilled = ['repair', 'repair_worlds', 'out_memory',
   'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
   'homes', 'people', 'one_key', 'later_lockers', 'out_salvage', 'seized_kill',
   'in_unplug', 'in_unplug_hunt', 'windows', 'windows_cuts']
+
+lost_pages = executable('test_api_lost_pages', 'test_lost_pages.c', include_directories: '..',
+  dependencies: module_dep[module], c_args: unoptimised, link_with: xml_direct,
+  link_args: '-Wl,--wrap=sl_paged_read')
+test('api lost_pages', lost_pages, protocol: 'tap', suite: 'faults', timeout: 3000,
+  env: {'MALLOC_PERTURB_': '0'})

@@ -389,7 +389,7 @@ static void journal__believes_a_voice_key_only_of_the_trustee_whose_it_is(void)
     static const struct {
         uint8_t number;
         uint32_t epoch;
-        enum sl_trust belief;
+        enum sl_trust trust;
     } rows[] = {
         { 2, 1, SL_TRUST_YES },
         { 3, 1, SL_TRUST_MALFORMED },

@@ -65,6 +65,7 @@ static void scene_new(struct scene *s)
     s->o.seat_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++) {
         s->o.seats[i] = (struct known){ .info = &vault->keepers[i], .lane.place = i };
+        s->o.seats[i].held = s->o.seats[i].earlier = SL_HELD_PROVED;
         (void)snprintf(s->o.seats[i].lane.where.disk, SL_OS_DISK_TEXT, "sd%c", 'a' + (char)i);
     }
     (void)snprintf(path, sizeof path, "%s/card", dir);

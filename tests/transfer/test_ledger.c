@@ -329,7 +329,8 @@ static void any_call(enum fault_how how, int why)
         l = opened();
         for (unsigned i = 0; i < 18; i++)
             if (i >= THINGS || (noted >> i & 1) == 0)
-                CHECK(held(l, 0, i) == SL_HELD_TAKEN || (i < THINGS && held(l, 0, i) == 0));
+                CHECK(held(l, 0, i) == SL_HELD_TAKEN ||
+                      (i < THINGS && held(l, 0, i) == SL_HELD_PROVED));
             else
                 CHECK_EQ(held(l, 0, i), SL_HELD_PROVED);
         CHECK(sl_ledger_has_all(l, &(struct sl_ledger_mark){ 0, 18 }));

@@ -27,6 +27,7 @@ static struct sl_facts facts_of(unsigned need, unsigned keepers, unsigned proved
         where[i] = (struct sl_keeper_place){ .disk = { 's', 'd', (char)('a' + i) } };
         f.keepers[i].seat = (struct sl_disk_seat){ &info[i], &where[i] };
         f.keepers[i].sent = i < proved ? SL_HELD_PROVED : SL_HELD_UNHEARD;
+        f.keepers[i].earlier = SL_HELD_PROVED;
     }
     return f;
 }
@@ -535,6 +536,16 @@ static unsigned draw(unsigned below) /* splitmix64 */
     return (unsigned)((x ^ x >> 31) % below);
 }
 
+static void verdict__counts_no_keeper_whose_state_was_never_set(void)
+{
+    struct sl_facts f = facts_of(1, 2, 2);
+    struct sl_verdict v;
+
+    f.keepers[1] = (struct sl_standing){ .seat = f.keepers[1].seat };
+    sl_verdict_judge(&f, &v);
+    CHECK(!v.safe && v.proved == 1 && v.reason_count > 0);
+}
+
 /* Mostly good, so that "safe" is said often enough to be caught. */
 static struct sl_facts any_facts(void)
 {
@@ -544,8 +555,8 @@ static struct sl_facts any_facts(void)
     for (unsigned i = 0; i < f.keeper_count; i++) {
         struct sl_standing *k = &f.keepers[i];
         where[i].disk[2] = (char)('a' + draw(KEEPERS));
-        k->sent = draw(4) == 0 ? (enum sl_held)draw(SL_HELD_LIES + 1) : SL_HELD_PROVED;
-        k->earlier = draw(16) == 0 ? (enum sl_held)draw(SL_HELD_LIES + 1) : SL_HELD_PROVED;
+        k->sent = draw(4) == 0 ? (enum sl_held)draw(SL_HELD_PROVED + 1) : SL_HELD_PROVED;
+        k->earlier = draw(16) == 0 ? (enum sl_held)draw(SL_HELD_PROVED + 1) : SL_HELD_PROVED;
         k->tie = draw(8) == 0 ? (enum sl_disk_tie)draw(3) : SL_DISK_APART;
         k->waits = draw(8) == 0 ? draw(3) : 0;
         k->left_out = draw(16) == 0;
@@ -587,7 +598,8 @@ static void verdict__is_safe_only_with_more_disks_than_suffice(void)
             CHECK(disks_that_proved(&f) > f.need && f.known == 0 && f.unbuilt_packs == 0);
             CHECK(f.speaker <= SL_SPEAKER_RECALLS && v.may_be_lost > 0 && v.reason_count == 0);
             f.keepers[f.keeper_count] = f.keepers[0]; /* one more that has not proved */
-            f.keepers[f.keeper_count++].sent = (enum sl_held)(1 + draw(SL_HELD_UNHEARD));
+            f.keepers[f.keeper_count++].sent =
+                (enum sl_held)(SL_HELD_UNHEARD + draw(SL_HELD_PROVED - SL_HELD_UNHEARD));
             sl_verdict_judge(&f, &v);
             CHECK(v.safe);
         } else {
@@ -620,6 +632,7 @@ static void safe__is_taken_back_with_a_reason(void)
 int main(void)
 {
     static const struct check_case cases[] = {
+        CASE(verdict__counts_no_keeper_whose_state_was_never_set),
         CASE(verdict__is_withheld_by_each_condition_alone),
         CASE(verdict__is_withheld_where_something_cannot_be_rebuilt),
         CASE(word__says_of_the_card_what_was_known_of_it),

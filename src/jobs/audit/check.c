@@ -102,7 +102,7 @@ static void count_slip(struct care *c, size_t i, const struct sl_journal_entry *
 {
     struct sl_check_keeper *k = &c->checked->keepers[place];
 
-    if (held <= SL_HELD_MEMORY)
+    if (sl_copy_matches(held))
         sl_table_set_number(&c->there, i, true);
     switch (held) {
     case SL_HELD_PROVED: k->proved_slips++; break;

@@ -45,7 +45,7 @@ static void record_damage(const struct sl_journal *j, const struct sl_journal_en
     const bool damaged =
         held == SL_HELD_LIES || (held == SL_HELD_LACKS && (e->held >> place & 1) != 0);
 
-    if (damaged || held <= SL_HELD_MEMORY)
+    if (damaged || sl_copy_matches(held))
         sl_findings_damage(j->findings, SL_FOUND_DAMAGED_ENTRY, place, sl_entry_item(j, e),
                            damaged);
 }
@@ -67,7 +67,7 @@ enum sl_held sl_care_prove_copy(struct care *c, const struct sl_journal_entry *e
     case SL_E_RETRY: held = SL_HELD_UNHEARD; break;
     default: break;
     }
-    if (held > SL_HELD_MEMORY)
+    if (!sl_copy_matches(held))
         sl_first_line(c->trouble[place], sizeof c->trouble[place], why.text);
     record_damage(c->in->journal, e, place, held);
     return held;

@@ -102,8 +102,8 @@ static void compare_copies(struct batch *b, size_t i)
         const uint8_t *body = b->keepers[place].body[i];
         const uint32_t bit = 1u << place;
         if (sl_vault_lost(in->vault, place)) {
-            at_lost_keeper = held <= SL_HELD_MEMORY ? bit : at_lost_keeper;
-        } else if (held <= SL_HELD_MEMORY) {
+            at_lost_keeper = sl_copy_matches(held) ? bit : at_lost_keeper;
+        } else if (sl_copy_matches(held)) {
             first_body = first_body != NULL ? first_body : body;
             copies->disputed |= memcmp(body, first_body, SL_SHA256_BYTES) != 0;
             copies->good |= bit;

@@ -34,6 +34,7 @@ static void tell_keepers(const struct care *c, const struct sl_roll *roll,
             (struct sl_standing){ .seat = { &c->in->vault->keepers[i], &c->where[i] },
                                   .tie = k->on_card ? SL_DISK_ON_CARD : tie,
                                   .sent = held_by(k),
+                                  .earlier = SL_HELD_PROVED, /* `sent` covers reused packs too */
                                   .shards = lied ? k->lied_shards : k->lacks_shards,
                                   .slips = lied ? k->lied_slips : k->lacks_slips,
                                   .away = k->away };

@@ -66,7 +66,7 @@ static sl_rc put(struct care *c, struct hands *h, const struct sl_wrapped_key *n
     sl_rc rc = sl_put(h->keepers[c->fill_place], &p, ret, err);
     if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_HELD_TAKEN)) { /* it may be read back */
         *ret = sl_care_prove_one(c, h, c->fill_place, &p.name, whole, err);
-        rc = *ret <= SL_HELD_MEMORY ? SL_OK : *ret == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
+        rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
     }
     return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
 }

@@ -39,7 +39,7 @@ static sl_rc replace_copies(struct repair *r, const struct sl_entry_copies *copi
         SL_TRY(rc);
         SL_TRY(sl_journal_sound(j, err));
         SL_TRY(sl_repair_store(r, h, i, &o, &held, err));
-        if (held > SL_HELD_MEMORY)
+        if (!sl_copy_matches(held))
             continue;
         r->ret->keepers[i].copied_entries++;
         sl_findings_damage(r->findings, SL_FOUND_DAMAGED_ENTRY, i, sl_entry_item(j, e), false);

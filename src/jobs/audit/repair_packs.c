@@ -48,7 +48,7 @@ static sl_rc replace_shard(struct repair *r, struct hands *h, struct look *l, si
     (void)sl_shard_of(&l->pack.session, &r->care.in->vault->keepers[place], &o.shard, &given);
     SL_TRY(sl_care_rebuild(h, l, o.shard, h->other, err));
     SL_TRY(sl_repair_store(r, h, place, &o, &held, err));
-    if (held > SL_HELD_MEMORY)
+    if (!sl_copy_matches(held))
         return SL_OK;
     l->got.said[place] = (struct sl_said){ .asked = true, .over = true, .held = held };
     sl_repair_count(&r->ret->keepers[place].rebuilt_shards, 1);

@@ -45,7 +45,9 @@ static sl_rc take_seats(struct offload *o, struct sl_err *err)
         if ((in->without >> i & 1) != 0)
             continue;
         o->seats[o->seat_count++] =
-            (struct known){ .info = &in->vault->keepers[i], .lane.place = i };
+            (struct known){ .info = &in->vault->keepers[i],
+                            .lane.place = i,
+                            .earlier = SL_HELD_PROVED /* nothing is reused yet */ };
     }
     if (o->seat_count <= in->vault->need)
         return sl_fail(err, SL_E_USAGE,

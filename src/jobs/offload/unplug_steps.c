@@ -82,7 +82,7 @@ static uint32_t seats_in(const struct offload *o, enum sl_pull pull)
         const struct unplug_seat *s = &o->unplug->seats[i];
         const struct known *k = &o->seats[i];
         if (s->pull == pull && s->tie != SL_DISK_ON_CARD && k->lane.waiting == 0 &&
-            k->held < SL_HELD_LACKS)
+            !sl_copy_lost(k->held))
             seats |= 1u << i;
     }
     return seats;
@@ -245,7 +245,7 @@ sl_rc sl_unplug_steps(struct offload *o, struct sl_err *err)
         read_all(o);
     }
     for (size_t i = 0; i < o->seat_count; i++) /* the next run then sends the card again */
-        if (u->seats[i].read >= SL_HELD_LACKS)
+        if (sl_copy_lost(u->seats[i].read))
             o->state.kept &= ~(1u << o->seats[i].lane.place);
     u->finished = true;
     return sl_reporter_go_on(o->in->voice, err);

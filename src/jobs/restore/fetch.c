@@ -389,7 +389,7 @@ void sl_fetch_tell(struct restore *r, const struct cargo *c)
         const struct sl_said *said = &c->got.said[i];
         if (!said->over)
             continue;
-        k->gave_shards += said->held <= SL_HELD_MEMORY ? 1 : 0;
+        k->gave_shards += sl_copy_matches(said->held) ? 1 : 0;
         k->lied_shards += said->held == SL_HELD_LIES || (c->misfits >> i & 1) != 0 ? 1 : 0;
         k->away |= said->held == SL_HELD_UNHEARD;
         k->lacks_shards += said->unread ? 1 : 0; /* a bad sector is no lie */

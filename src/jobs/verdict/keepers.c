@@ -195,7 +195,7 @@ static const char *word_for(enum sl_held held, bool away)
 static const char *withholds(const struct sl_facts *f, const struct sl_standing *k,
                              enum sl_held held, bool enough)
 {
-    bool mends = f->speaker == SL_SPEAKER_HAD_CARD && held >= SL_HELD_LACKS;
+    bool mends = f->speaker == SL_SPEAKER_HAD_CARD && sl_copy_lost(held);
 
     return !enough || mends ? word_for(held, k->away) : NULL;
 }
@@ -271,6 +271,7 @@ static void say_sent(const struct sl_facts *f, const struct sl_standing *k, cons
                          "it: a member can verify it with `safelight check ROLL`"),
                        alias);
         break;
+    case SL_HELD_UNKNOWN:
     case SL_HELD_UNHEARD: say_unheard(f, k, word, v); break;
     case SL_HELD_LACKS: say_lacks(f, k, word, v); break;
     case SL_HELD_LIES:
@@ -310,7 +311,7 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
     }
     if (k->waits > 0)
         say_waits(f, k, withholds(f, k, SL_HELD_WAITS, enough), v);
-    if (f->guided && (k->pull == SL_PULL_BACK || k->sent < SL_HELD_LACKS))
+    if (f->guided && (k->pull == SL_PULL_BACK || !sl_copy_lost(k->sent)))
         sl_verdict_say_pull(f, k, enough, v);
     else if (f->proves_nothing && k->sent == SL_HELD_MEMORY)
         sl_verdict_add(v, NULL,

@@ -35,7 +35,7 @@ unsigned sl_verdict_pulled_disks(const struct sl_facts *f, uint32_t counted)
 
 static void say_read(const struct sl_standing *k, bool enough, struct sl_verdict *v)
 {
-    if (k->sent >= SL_HELD_LACKS) /* SAFE-14 */
+    if (sl_copy_lost(k->sent)) /* SAFE-14 */
         sl_verdict_add(v, k->sent == SL_HELD_LIES ? "keeper-lies" : "keeper-lacks",
                        _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
                          "the same offload again, and replace the disk if this happens twice"),

@@ -82,7 +82,7 @@ struct sl_said {      /* one keeper's result for one pack */
 /* Returns true if the keeper has the shard, whether or not it was verified on disk. */
 static inline bool sl_said_right(const struct sl_said *s)
 {
-    return s->over && s->held <= SL_HELD_MEMORY;
+    return s->over && sl_copy_matches(s->held);
 }
 
 struct sl_gathered { /* shards with valid authentication tags */

@@ -496,7 +496,7 @@ static bool find(const struct sl_ledger *l, const struct book *b, uint32_t among
 {
     struct row best = { 0 };
 
-    for (enum sl_held held = SL_HELD_PROVED; held <= SL_HELD_LIES; held++) {
+    for (enum sl_held held = SL_HELD_PROVED; held != SL_HELD_UNKNOWN; held--) {
         uint8_t tag[TAG_BYTES];
         if (b->rows.all.count == 0 || (among >> held & 1) == 0)
             continue;

@@ -211,11 +211,12 @@ sl_rc sl_spool_leave(struct sl_spool *s, enum sl_held held, const struct sl_id *
     struct sl_together_row *row = sl_together_find(s->together, keeper, name);
     struct sl_err why = { 0 };
 
-    if (row != NULL && held <= SL_HELD_TAKEN) { /* the ledger hears of all when they are settled */
+    if (row != NULL &&
+        sl_copy_delivered(held)) { /* the ledger hears of all when they are settled */
         row->held = held;
         row->left = true;
         SL_TRY(take_away(s, keeper, false, name, err)); /* one that broke off has laid it out */
-        return held <= SL_HELD_MEMORY ? take_away(s, keeper, true, name, err) : SL_OK;
+        return sl_copy_matches(held) ? take_away(s, keeper, true, name, err) : SL_OK;
     }
     sl_rc noted = sl_ledger_note(s->ledger, facts, count, &why);
     if (noted != SL_OK && held == SL_HELD_LACKS) /* while it waits its keeper does not count */
@@ -225,7 +226,7 @@ sl_rc sl_spool_leave(struct sl_spool *s, enum sl_held held, const struct sl_id *
         row->left = true;
     }
     SL_TRY(take_away(s, keeper, false, name, err));
-    if (held <= SL_HELD_MEMORY)
+    if (sl_copy_matches(held))
         SL_TRY(take_away(s, keeper, true, name, err));
     if (noted != SL_OK) /* there may be room now; if not, the roll is sent once more */
         (void)sl_ledger_note(s->ledger, facts, count, NULL);
@@ -262,7 +263,7 @@ enum sl_held sl_spool_fate(struct sl_spool *s, const struct sl_id *keeper,
         (sl_ledger_stands(s->ledger, &number, NULL) != SL_OK ||
          !sl_ledger_find(s->ledger, left, keeper, SL_THING_OBJECT, name->name, &held, NULL)))
         held = SL_HELD_LACKS;
-    if (held <= SL_HELD_TAKEN)
+    if (sl_copy_delivered(held))
         return held;
     return sl_spool_has(s, keeper, true, name) ? SL_HELD_TAKEN : SL_HELD_LACKS;
 }

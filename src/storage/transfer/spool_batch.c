@@ -269,7 +269,7 @@ static sl_rc lay_out_row(struct sl_spool *s, const struct sl_together *t, struct
 static bool keeps_any(const struct sl_together *t)
 {
     for (size_t i = 0; i < t->count; i++)
-        if (!t->rows[i].left || t->rows[i].held > SL_HELD_MEMORY)
+        if (!t->rows[i].left || !sl_copy_matches(t->rows[i].held))
             return true;
     return false;
 }

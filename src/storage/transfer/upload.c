@@ -428,6 +428,7 @@ static sl_rc make_lane(struct sl_sending *s, unsigned number, struct sl_err *err
                         .number = number,
                         .waits = MORE_WAITS,
                         .away_ns = s->start_ns };
+    l->now.given = SL_HELD_PROVED; /* the worst of no results */
     sl_way_begin(&l->way, s->in.os, s->in.vault, SL_PATIENCE_WORK);
     l->way.voice = s->in.voice;
     l->way.net.moved_ns = &l->moved_ns;
