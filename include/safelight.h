@@ -567,6 +567,7 @@ struct sl_revoked_roll {
     struct sl_status_roll is; /* without the members about keepers */
     int64_t claimed;          /* time, as claimed */
     char entry[65];           /* for sl_kit_believe_roll(); "" while its last part is missing */
+    bool rejected;            /* by the administrator */
 };
 /* Whether losing this home would lose the footage, as far as this home knows. */
 enum sl_only_key {

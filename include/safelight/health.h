@@ -11,7 +11,7 @@
 /* From best to worst. */
 enum sl_health_level {
     SL_HEALTH_GOOD,
-    SL_HEALTH_UNKNOWN,  /* this home has not verified some keeper in the last 12 months */
+    SL_HEALTH_UNKNOWN,  /* this home has not verified some keeper or roll in 12 months */
     SL_HEALTH_WEAK,     /* a pack or entry has fewer than k + 1 good copies on different disks */
     SL_HEALTH_DAMAGED,  /* one cannot be rebuilt, even if every unreachable keeper returns */
     SL_HEALTH_DISPUTED, /* copies with valid authentication tags disagree */
@@ -27,6 +27,10 @@ enum sl_health_step {
     SL_STEP_SALVAGE,   /* restore what is left of `roll`, then give the roll up */
     SL_STEP_RESTORE,   /* restore `roll`, to see which keeper lies */
     SL_STEP_MARK_LOST, /* `keeper` forged a shard */
+    SL_STEP_FILL, /* run `keeper fill` for `keeper`: repair would not copy from these sources */
+    SL_STEP_FIX_KEEPER, /* `keeper` is full, or does not let this home write */
+    SL_STEP_GIVE_UP,    /* `roll` never arrived, and the key that offloaded it is revoked */
+    SL_STEP_DECIDE,     /* the administrator trusts or rejects the untrusted `roll` */
 };
 
 struct sl_health {
@@ -48,6 +52,17 @@ struct sl_health {
     uint32_t distrusted;     /* bit i: keeper i has a copy that is damaged or disputed */
 };
 
+/* More about a struct sl_health, which other structs embed and which therefore cannot grow. */
+struct sl_health_detail {
+    uint64_t undecided; /* rolls of revoked or unknown keys that are neither trusted nor rejected */
+    char entry[33];     /* if `roll` is one of these: its ID for sl_kit_decide(); otherwise "" */
+    bool spooled;       /* some of what `roll` lacks is in this home's spool */
+    uint32_t blocked;   /* bit i: this home's last attempt to repair keeper i failed */
+    int obstacle;       /* enum sl_repair_obstacle: why it failed at `keeper` */
+    unsigned unreachable_count; /* keepers that do not answer, and are not marked lost */
+    char unreachable[32][65];
+};
+
 struct sl_roll_health {
     enum sl_health_level level; /* never SL_HEALTH_UNKNOWN */
     bool given_up;
@@ -58,9 +73,10 @@ struct sl_roll_health {
     uint32_t distrusted; /* bit i: keeper i's copy of a pack or entry is damaged or disputed */
 };
 
-/* Call these during the `show` callback of sl_status_show(). sl_status_health() returns NULL in a
+/* Call these during the `show` callback of sl_status_show(). The first two return NULL in a
  * write-only home. */
 const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls);
+const struct sl_health_detail *sl_status_health_detail(const struct sl_status_rolls *rolls);
 sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
                             struct sl_roll_health *ret, struct sl_err *err);
 

@@ -163,6 +163,24 @@ struct sl_kit_believed {
 sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
                           struct sl_kit_believed *ret, struct sl_err *err);
 
+/* sl_kit_decide() records the administrator's decision on a roll, or on a withdrawal of consent,
+ * that was written with a revoked or unknown key. `entry` and the errors are as above. Nothing is
+ * deleted, and rejected work can still be accepted later. */
+enum sl_decision { /* stored: see docs/format/deeds.md */
+                   SL_DECISION_ACCEPT = 1,
+                   SL_DECISION_REJECT = 2,
+                   SL_DECISION_REJECT_KEY =
+                       3, /* all work of that key that is not accepted, now or later */
+                   SL_DECISION_REJECT_UNKNOWN =
+                       4, /* the same for every unknown key; `entry` is not used */
+};
+struct sl_kit_decided {
+    struct sl_kit_believed work;
+    bool withdrawal; /* the entry is about a testimony, not a roll */
+};
+sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
+                    enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err);
+
 /* ---- members ---- */
 
 /* The result of revoking an invited person, which works like revoking a kit. The person keeps

@@ -51,9 +51,11 @@ struct sl_repaired {
     unsigned keeper_count;
     struct sl_repaired_keeper keepers[32];
     struct sl_health health; /* after the run */
+    struct sl_health_detail detail;
+    uint64_t sent_objects; /* from this home's spool, before the run */
 };
 
-/* Repair the production. This needs only the journal key, and nothing at a keeper is overwritten or
+/* Send the spool, then repair the production. This needs only the journal key, and nothing at a keeper is overwritten or
  * deleted. ret->ran is set with these results:
  *   - SL_OK: the health is good.
  *   - SL_E_UNSAFE: the health is weak or unknown, or a keeper has an obstacle.
@@ -70,9 +72,10 @@ struct sl_give_up {
 struct sl_given_up {
     char number[12];         /* of the roll; empty for entries */
     struct sl_health health; /* without the roll, unless it is a dry run */
+    struct sl_health_detail detail;
 };
-/* Stop counting a roll that is beyond repair in this home's health. Nothing is deleted, and the
- * roll counts again once a repair finds it whole. SL_E_MISSING: there is no such roll. SL_E_USAGE:
+/* Stop counting a roll that is beyond repair, or an offload that never arrived, in this home's health. Nothing is deleted, and the
+ * roll counts again once it can be restored. SL_E_MISSING: there is no such roll. SL_E_USAGE:
  * the name fits several damaged rolls. SL_E_REFUSED: the roll may still be rebuilt.
  * Without a roll, it gives up the entries of no known roll that every keeper has lost. */
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,

@@ -152,6 +152,7 @@ static void advise(struct line l, const struct sl_health *h, const char *command
     case SL_STEP_MARK_LOST:
         append(l, _("; keeper '%s' holds forged data. Next: %s"), keeper.text, command);
         break;
+    default: break;
     }
 }
 

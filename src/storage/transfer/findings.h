@@ -9,6 +9,8 @@
  */
 #pragma once
 
+#include <safelight.h>
+
 #include "base/reporter.h"
 #include "format/entry.h"
 #include "home/home.h"
@@ -25,6 +27,8 @@ enum sl_finding {
     SL_FOUND_GIVEN_UP_ROLL = 5,
     SL_FOUND_DISPUTED_ENTRY = 6,
     SL_FOUND_GIVEN_UP_ENTRIES = 7,
+    /* Of one keeper as a whole: see sl_findings_obstacle(). */
+    SL_FOUND_OBSTACLE = 8,
 };
 
 struct sl_item { /* a pack or an entry */
@@ -99,6 +103,11 @@ bool sl_findings_given_up(struct sl_findings *f, struct sl_item roll);
 /* Replaces the earlier number. SL_E_REFUSED: the record is full. */
 sl_rc sl_findings_give_up_entries(struct sl_findings *f, uint64_t count, struct sl_err *err);
 uint64_t sl_findings_given_up_entries(struct sl_findings *f);
+
+/* ---- why this home's last attempt to store something at a keeper failed ---- */
+
+enum sl_repair_obstacle sl_findings_obstacle(struct sl_findings *f, size_t place);
+void sl_findings_set_obstacle(struct sl_findings *f, size_t place, enum sl_repair_obstacle now);
 
 /* ---- rounds ---- */
 

@@ -73,7 +73,8 @@ struct sl_sending_in { /* must outlive the upload */
     size_t rooms;
     size_t packs; /* most packs in memory at once; beyond that, the submitter waits for a lane */
     bool one_thread, low_memory;
-    bool stays; /* sl_sending_finish() also waits for unreachable keepers */
+    bool stays;       /* sl_sending_finish() also waits for unreachable keepers */
+    uint32_t skipped; /* sl_send_waiting() leaves out these keepers (bit i: keeper i) */
     /* Callbacks, made with the mutex held. `told`: object `name` of a load is at its keeper
      * (*_PROVED, _MEMORY, _TAKEN), in the spool (_WAITS), or in neither (_LACKS). `freed`: the
      * load's memory will not be read again. */

@@ -33,6 +33,7 @@ struct sl_entry_says { /* content of entries other than parts */
     uint32_t row;        /* LOCKER_NAME: its row in the journal's later.parsed, while loading */
     uint32_t epoch;      /* VOICE: epoch of the trustee's quorum */
     uint8_t trustee;     /* VOICE, SAID: the trustee's number */
+    uint8_t decision;    /* DECISION: enum sl_decision, on the entry `request` by the key `to` */
     bool is_voice;       /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
     struct {             /* the author, copied from the session */
         uint8_t key[SL_SIGN_PUBLIC_BYTES];

@@ -51,6 +51,7 @@ struct kept_back { /* a session listed in a REVOKED or BELIEVED entry */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     struct word word;
     struct sl_head head; /* its `number` is the count of entries that remain trusted, at least 1 */
+    bool chosen;         /* listed in a BELIEVED entry */
 };
 
 struct heads_list { /* the heads seen by one session's entries of one kind */
