@@ -444,6 +444,9 @@ struct sl_list_line {
     const char *made;
     bool revoked;       /* rolls: see struct sl_revoked_roll */
     const char *number; /* rolls: reference number */
+    /* The roll differs from another reading of its card, and is restored only as NAME~N. */
+    bool misread;
+    const char *good_roll; /* misread rolls: "camera/A001~2"; otherwise "" or NULL */
 };
 typedef sl_rc sl_list_each(void *who, const struct sl_list_line *line, struct sl_err *err);
 /* List the production's contents. `what` is NULL or "" for lockers and rolls, a locker such as
@@ -644,6 +647,9 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
 /* What `safe_by_lists` of the same roll takes from the user of a guided offload. */
 sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t number,
                                struct sl_unplugged *ret, struct sl_err *err);
+/* Whether an offload marked the roll as misread. Revoked rolls are numbered from `roll_count`. */
+sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t number, bool *ret,
+                             struct sl_err *err);
 sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
                            struct sl_revoked_roll *ret, struct sl_err *err);
 

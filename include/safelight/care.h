@@ -58,6 +58,9 @@ struct sl_checked {
     bool namesakes; /* other cards with this name were not checked, so show the roll's number too */
     uint64_t disputed; /* packs whose valid shards contradict each other; no keeper is blamed */
     struct sl_unplugged unplugged; /* belongs to `verdict` */
+    bool misread;                  /* an offload found that the roll differs from its card */
+    /* For a misread roll: the roll in this check whose verdict is the card's; otherwise "". */
+    char good_roll[160];
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
 /* Check rolls, and call `each` after each one. SL_OK: all are safe to format, or kept if the source

@@ -103,6 +103,9 @@ struct sl_roll {     /* one offload, assembled from its parts */
     bool whole;                       /* its last part marks it as complete */
     bool revoked;                     /* untrusted: see struct sl_journal */
     char number[SL_ROLL_NUMBER_TEXT]; /* the number by which users refer to it */
+    bool misread; /* its author found that it differs from the card (misread_rolls.c) */
+    char successor[SL_ROLL_NUMBER_TEXT]; /* if misread: the card's next roll, or "" */
+    bool withheld;                       /* this command must not deliver it (select/misread.h) */
 };
 
 struct sl_journal_keeper {
@@ -211,6 +214,7 @@ SL_OWNED(journal)
 struct sl_journal_entry sl_entry_at(const struct sl_journal *j, size_t index);
 struct sl_journal_session sl_session_at(const struct sl_journal *j, size_t index);
 struct sl_roll sl_roll_at(const struct sl_journal *j, size_t index);
+void sl_roll_withhold(struct sl_journal *j, size_t index);
 /* count of the rolls before the revoked ones */
 size_t sl_journal_believed_rolls(const struct sl_journal *j);
 size_t sl_journal_all_rolls(const struct sl_journal *j);
@@ -354,8 +358,8 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice,
                              struct sl_err *err);
 
-/* Finds a roll, even a revoked one, by locker and name ("A001~2"). Returns false if there is
- * none. */
+/* Finds a roll, even a revoked one, by locker and name ("A001~2"; "A001~1" is "A001"). Returns
+ * false if there is none. */
 bool sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name,
                      struct sl_roll *ret);
 /* Among the readable, trusted rolls, returns the index of the locker's first roll whose name does
