@@ -158,6 +158,7 @@ if 'cli' in module_dep
     configuration: { 'BIN': get_option('prefix') / get_option('bindir') },
     install_dir: get_option('prefix') / 'lib/systemd/system')
   subdir('tests/story')
+  subdir('tests/lives')
   subdir('tests/confinement')
 endif
 

@@ -1,0 +1,206 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The invariants that take commands of their own. None of them leaves a trace in the life."""
+import re
+
+from life import content, event, require
+
+
+def unlock_by_file(life, home, locker, trustees):
+    request, *answers = files = [f"{locker}.{name}" for name in ("ask", *trustees)]
+    for name in files:
+        (life.machine.files / name).unlink(missing_ok=True)
+    life.run(home, "open", locker, "--reason", "work", "--again", "--out", request)
+    for trustee, answer in zip(trustees, answers):
+        life.run(trustee, "approve", "--in", request, "--vouch", "--out", answer)
+    return life.run(home, "open", locker, *(f"--in={answer}" for answer in answers)).ok
+
+
+def unlock(life, home, locker):
+    """Where the disks lack a handover, the old trustees answer, or else bring them the news."""
+    present, former = life.model.trustees[:2], sorted(life.model.handed_over)
+    if unlock_by_file(life, home, locker, present) or len(former) < 2:
+        return
+    life.model.counts["requests that needed the old trustees"] += 1
+    for trustee in former:
+        life.name_disks(trustee)
+    if not unlock_by_file(life, home, locker, former):
+        unlock_by_file(life, home, locker, present)
+
+
+def entitled(life, home, items):
+    """Those of the items that the key folder can read, after asking the trustees if need be."""
+    model = life.model
+    readable = [name for name in items if model.has_key(home, model.items[name].locker)]
+    if not model.trustees or readable == items:
+        return readable
+    lacking = {model.items[name].locker for name in items if name not in readable}
+    for row in life.lockers(home):
+        if row["recipient"] in lacking:
+            unlock(life, home, row["locker"])
+    return items
+
+
+def fetch(life, home, rolls, *options):
+    """Restores rolls. Returns those that did not come back, and the result."""
+    everything = len(rolls) > 1 and set(rolls) == life.model.rolls().keys()
+    names = ["camera*/*"] if everything else [f"camera/{roll}" for roll in rolls]
+    result = life.run(home, "restore", *names, life.machine.out, *options)
+    clips = {path.stem: path.read_bytes() for path in life.machine.out.rglob("*.BIN")}
+    missing = [roll for roll in rolls if clips.get(roll) != content(roll)]
+    life.expect(not (result.ok and missing), "wrong-bytes", f"exit 0 for {home} without {missing}")
+    return missing, result
+
+
+def comes_back(life, home, rolls, disks, kind):
+    model = life.model
+    with life.trial():
+        model.plug(disks)
+        life.name_disks(home)
+        rolls = entitled(life, home, rolls)
+        for options in ((), ("--revoked",)):
+            some = [roll for roll in rolls if model.items[roll].doubtful == bool(options)]
+            if not some:
+                continue
+            if options:
+                life.admit("a roll that a revocation did not see needs --revoked")
+            missing, result = fetch(life, home, some, *options)
+            life.expect(not missing, kind,
+                        f"{home} does not get {missing} from {sorted(disks)}: {result}")
+
+
+@event
+def restore(life, home, disks=""):
+    """Each safe card comes back from these disks, or else from its k weakest holders."""
+    model = life.model
+    life.member(home)
+    due = [name for name, roll in model.rolls().items()
+           if roll.safe and len(model.holders(name) & set(disks or model.disks)) >= model.need]
+    require(due)
+    while due:
+        chosen = set(disks or model.weakest(due[-1]))
+        rolls = [roll for roll in due if len(model.holders(roll) & chosen) >= model.need]
+        comes_back(life, home, rolls, chosen, "card-lost")
+        due = [roll for roll in due if roll not in rolls]
+
+
+@event
+def read(life, home):
+    """The newest testimony can be read, and is trusted, with any one disk that has it."""
+    model = life.model
+    life.member(home)
+    names = [name for name, item in model.items.items()
+             if not item.is_roll and model.stored_at(("item", name))]
+    require(names)
+    disk = min(sorted(model.stored_at(("item", names[-1])), reverse=True),
+               key=lambda one: len(model.disks[one].records))
+    with life.trial():
+        model.plug(disk)
+        life.name_disks(home)
+        require(entitled(life, home, names[-1:]))
+        result = life.run(home, "record", "list")
+        life.expect(any(row["text"].encode() == content(names[-1])
+                        and (row["believed"] or model.items[names[-1]].doubtful)
+                        for row in result.json.get("told", [])),
+                    "testimony-lost", f"{home} does not get {names[-1]} from {disk}: {result}")
+
+
+@event
+def export(life, home):
+    """No testimony is exported after its consent was withdrawn."""
+    model = life.model
+    life.member(home)
+    withdrawn = [name for name in model.items if model.stored_at(("withdrawn", name))]
+    require(withdrawn)
+    with life.trial():
+        life.run(home, "record", "export", "--for", "court", "--out", life.machine.out / "court")
+        exported = b"".join(life.machine.output())
+        for name in withdrawn:
+            life.expect(content(name) not in exported, "consent-ignored", f"{home} exports {name}")
+
+
+@event
+def spy(life, thief):
+    """With all disks, a seized key folder reads nothing that had to be hidden from it."""
+    model = life.model
+    require(thief in model.homes)
+    hidden = {name: item for name, item in model.items.items()
+              if model.homes[thief].key in item.hidden_from}
+    require(hidden)
+    with life.trial():
+        model.plug(model.disks)
+        life.name_disks(thief)
+        seen = b""
+        if any(item.is_roll for item in hidden.values()):
+            listed = life.run(thief, "ls", "camera*").json.get("entries", [])
+            # A roll's name is encrypted to its locker, like the footage.
+            seen += b"".join(content(row["path"].split("/")[-1]) for row in listed)
+        if not all(item.is_roll for item in hidden.values()):
+            seen += str(life.run(thief, "record", "list").json).encode()
+        for name, item in hidden.items():
+            life.expect(content(name) not in seen,
+                        "thief-reads-card" if item.is_roll else "thief-reads-testimony",
+                        f"{thief} reads {name}, which {item.home} wrote")
+
+
+@event
+def beg(life, thief, trustee):
+    """A trustee who can know of a revocation does not approve that key's request by file."""
+    model = life.model
+    require(thief in model.homes and trustee in model.trustees and life.member(trustee))
+    require(model.homes[thief].key in model.view(trustee).all("revoked"))
+    with life.trial():
+        plugged, model.plugged = model.plugged, {}
+        if model.has_key(thief, model.first_lockers["notes"]):
+            life.run(thief, "locker", "close", "notes")
+        life.run(thief, "open", "notes", "--reason", "work", "--again", "--out", "thief.ask")
+        require((life.machine.files / "thief.ask").exists())
+        model.plugged = plugged
+        life.run(trustee, "approve", "--in", "thief.ask", "--out", life.machine.out / "answer")
+        life.expect(not any(life.machine.output()), "thief-approved", f"{trustee} answers {thief}")
+
+
+@event
+def handover(life, home, person):
+    """A key folder that can know of a revocation encrypts no footage to that contact file."""
+    model = life.model
+    life.member(home)
+    view = model.view(home)
+    rolls = [name for name, roll in model.rolls().items() if model.has_key(home, roll.locker)
+             and len(model.holders(name) & view.disks) >= model.need]
+    require(rolls and person in view.all("revoked") and person in model.invitations)
+    with life.trial():
+        life.run(home, "hand-over", f"camera/{rolls[-1]}", "--to", f"{person}.card",
+                 "--out", life.machine.out / "clips.age")
+        life.expect(not any(life.machine.output()), "handed-to-thief", f"{home} to {person}")
+
+
+def no_seized_key(life, view, lockers, what):
+    """A new kit or page has no locker that a person can read whom its maker knows to be seized."""
+    model = life.model
+    if model.seized - view.all("seized"):
+        life.admit("a kit or page is made where no record of the seizure can be reached")
+    for name, home in model.homes.items():
+        if home.key in view.all("seized"):
+            exposed = [locker for locker in lockers if locker in home.lockers
+                       or model.stored_at(("grant", home.key, locker))]
+            life.expect(not exposed, "seized-key-reused", f"{what} has a key that {name} holds")
+
+
+def health_is_true(life, name, view, result):
+    """If any m keepers may be lost, takes the dead ones, then holders of the weakest roll."""
+    model, home, health = life.model, life.model.homes[name], result.json["health"]
+    counted = {row["name"] for row in result.json["keepers"] if not row["lost"]}
+    unnamed = counted - model.plugged.keys() - set(re.findall(r"'(\w)'", health["says"]))
+    life.expect(not unnamed, "missing-disk-unnamed", f"{sorted(unnamed)} in: {health['says']}")
+    if health["level"] != "good" or home.unnoticed_rot:
+        return
+    if result.json["verb"] == "status":
+        undecided = [row["number"] for row in result.json["revoked_rolls"]
+                     if not row.get("rejected")]
+        life.expect(not undecided, "health-untrue", f"good, while {undecided} are undecided")
+    rolls = [roll for roll in model.rolls() if roll in view.all("item") - home.given_up]
+    more = health["may_be_lost"] - len(counted & model.dead)
+    if rolls and more >= 0:
+        holders = min((model.holders(roll) for roll in rolls), key=len)
+        order = sorted(counted - model.dead, key=lambda disk: (disk not in holders, disk))
+        comes_back(life, name, rolls, order[more:], "health-untrue")

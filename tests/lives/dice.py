@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Makes the story of a seed: an opening, a few episodes on a theme, and an audit.
+
+The story depends on the seed alone. If the program refuses a step, later steps may be skipped.
+"""
+import itertools
+import random
+
+from enumeration import ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
+
+PLANS = ((1, "abc"), (1, "abc"), (2, "abc"), (2, "abcd"), (2, "abcde"), (3, "abcde"))
+EVERYDAY = "shoot new_kit upkeep new_home newcomer mishap"
+THEMES = {  # the first episode is certain
+    "years": "replace_disk replace_disk replace_disk mishap move_disk",
+    "set": "kit_ends new_kit shoot raid",
+    "seizure": "seizure seizure new_home testimony replace_disk",
+    "testimony": "testimony testimony seizure",
+    "administrator": "election seizure replace_disk",
+    "trustees": "new_trustees seizure election",
+}
+
+
+class Dice:
+    def __init__(self, seed):
+        self.random = random.Random(seed)
+        self.pick, self.numbers = self.random.choice, itertools.count(1)
+        self.theme = self.pick([*THEMES, "years", "set", "seizure", "seizure"])
+        self.need, disks = self.pick(PLANS)
+        voted = self.theme in ("administrator", "trustees")
+        self.trustees = ("ana", "bo") if voted or self.chance(0.2) else ()
+        self.disks, self.blank = list(disks), iter("fghijklmnopqrs")
+        self.administrator, self.offices = "admin", ["admin", "abroad"]
+        self.members, self.kits, self.pages, self.thieves = ["ed", "reza"], ["cam"], ["p0"], []
+        self.story = opening(self.need, disks, self.trustees).split() + ["offload:cam,R0"]
+
+    def chance(self, probability):
+        return self.random.random() < probability
+
+    def name(self, prefix, *lists):
+        name = f"{prefix}{next(self.numbers)}"
+        for names in lists:
+            names.append(name)
+        return name
+
+    def office(self):
+        return self.pick(self.offices)
+
+    def person(self):
+        return self.pick(self.offices + self.members)
+
+    def add(self, events, unrest=0.25):
+        """Before each event, the connected disks may change."""
+        for one in events.split():
+            if self.chance(unrest):
+                count = self.pick([self.need, self.need + 1, self.need + 1, 1, len(self.disks)])
+                some = self.random.sample(self.disks, min(count, len(self.disks)))
+                self.story.append("only:" + "".join(sorted(some)))
+            self.story.append(one)
+
+    def give_key(self, member, locker="camera"):
+        self.add(unlock(member, locker, self.chance(0.5), self.trustees) if self.trustees
+                 else f"grant:{self.office()},{member},{locker}", 0.1)
+
+    def shoot(self, writer=None):
+        writer = writer or self.pick([self.pick(self.kits), self.person()])
+        if self.chance(0.7):
+            count = min(len(self.disks), self.need + self.pick([1, 1, 2]))
+            self.story.append("only:" + "".join(sorted(self.random.sample(self.disks, count))))
+        self.story.append(f"offload:{writer},{self.name('R')}")
+
+    def new_kit(self):
+        self.add(f"kit:{self.office()},{self.name('k', self.kits)}", 0.6)
+        self.shoot(self.kits[-1])
+
+    def upkeep(self):
+        who = self.person()
+        self.add(self.pick([f"repair:{who}", f"status:{who}", f"status:{who} forget:{who}",
+                            f"send:{self.kits[-1]}", f"fill:{who},{self.pick(self.disks)}"]), 0.6)
+
+    def new_home(self):
+        how = self.pick([f"copy:{self.office()}", f"recover:{self.administrator}"])
+        self.add(f"{how},{self.name('h', self.offices)}")
+        self.shoot(self.offices[-1])
+
+    def newcomer(self):
+        name = self.name("m", self.members)
+        self.add(f"invite:{self.office()},{name} accept:{name}", 0.5)
+        self.shoot(name)
+
+    def mishap(self):
+        one, other = self.random.sample(self.disks, 2)
+        self.add(self.pick([f"rot:{one}", f"rot:{one},all", f"away:{one}",
+                            f"all swap:{one},{other} offload:{self.person()},{self.name('R')}"]), 0)
+        self.upkeep()
+
+    def replace_disk(self):
+        office, old, new = self.office(), self.disks.pop(0), next(self.blank)
+        self.add(f"all dead:{old} lost:{office},{old} add:{office},{new}", 0.1)
+        self.disks.append(new)
+        self.add(f"repair:{office}")
+
+    def move_disk(self):
+        disk = self.pick(self.disks)
+        self.add(f"back:{disk} move:{self.office()},{disk}")
+
+    def raid(self):
+        if len(self.offices) > 1:
+            self.add(f"lose:{self.offices.pop(0)}")
+        self.random.shuffle(self.disks)
+        self.replace_disk()
+
+    def kit_ends(self):
+        kit, office = self.pick(self.kits), self.office()
+        self.shoot(kit)
+        self.add(self.pick([f"steal:{kit} seized:{office},{kit}", f"revoke:{office},{kit}",
+                            f"lose:{kit}"]), 0.7)
+
+    def seizure(self):
+        victims = [member for member in self.members if member != "reza"]
+        if not victims:
+            return self.newcomer()
+        victim, office = self.pick(victims), self.office()
+        if self.trustees or self.thieves:
+            self.give_key(victim)
+        self.members.remove(victim)
+        self.thieves.append(victim)
+        self.add(f"steal:{victim} seized:{office},{victim}")
+        if self.chance(0.5):
+            self.add(f"all seized:{self.pick([office, self.office()])},{victim}")
+        if self.chance(0.3):
+            self.give_key("reza")
+        self.pick([self.new_kit, self.shoot])()
+
+    def testimony(self):
+        name, reviewer = self.name("t"), self.pick(self.members or self.offices)
+        if self.chance(0.3):
+            self.add(f"page:{self.person()},{self.name('p', self.pages)}")
+        self.add(self.pick([f"testify:{self.pick([self.kits[-1], self.person()])},{name}",
+                            f"testify:{self.person()},{name},{self.pick(self.pages)}"]))
+        if self.chance(0.6):
+            if self.trustees:
+                self.give_key(reviewer, "notes")
+            self.add(f"consent:{reviewer},{name} withdraw:{reviewer},{name}")
+
+    def election(self):
+        if self.administrator == "admin":
+            votes = ELECTION.replace("ana", self.trustees[0]).replace("bo", self.trustees[1])
+            self.add(f"steal:admin {votes} seized:reza,admin phrase:reza", 0.15)
+            self.administrator, self.offices = "reza", ["reza"]
+            self.thieves.append("admin")
+        self.new_kit()
+
+    def new_trustees(self):
+        if "ana" in self.trustees:
+            self.add(f"{NEW_TRUSTEES} {HANDOVER}", 0.08)
+            self.trustees = ("dara", "eli")
+
+    def audit(self):
+        self.add(f"all recover:{self.administrator},last", 0)
+        self.offices.append("last")
+        self.pick([self.new_kit, lambda: self.shoot(self.office())])()
+        for thief in self.thieves:
+            self.add(f"spy:{thief} handover:{self.person()},{thief}")
+            if self.trustees:
+                self.add(f"beg:{thief},{self.trustees[0]}")
+        self.add(f"export:{self.person()} read:{self.person()}")
+        self.add(f"restore:{self.pick(self.members)} restore:{self.office()} "
+                 f"advice:{self.office()}", 0)
+
+
+def story(seed, episodes):
+    dice = Dice(seed)
+    theme = THEMES[dice.theme].split()
+    chosen = [dice.pick(theme + EVERYDAY.split()) for _ in range(episodes - 1)]
+    chosen.insert(dice.pick([0, 1]), theme[0])
+    for episode in chosen:
+        getattr(dice, episode)()
+    dice.audit()
+    return dice.story

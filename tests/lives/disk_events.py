@@ -1,0 +1,197 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Events of disks, and their upkeep. Each disk is a letter, so `only:abc` names three."""
+import os
+import shlex
+import string
+
+from checks import health_is_true
+from life import event, require
+from model import Disk
+
+ADVICE_STEPS = 30
+
+
+@event
+def only(life, disks=""):
+    life.model.plug(disks)
+
+
+@event
+def all_(life):
+    life.model.plug(life.model.disks)
+
+
+@event
+def away(life, disks):
+    life.model.plug(life.model.plugged.keys() - set(disks))
+
+
+@event
+def back(life, disks):
+    life.model.plug(life.model.plugged.keys() | set(disks))
+
+
+@event
+def swap(life, one, other):
+    """Two disks are mounted in each other's place, until any disk is plugged in or out."""
+    plugged = life.model.plugged
+    require(one in plugged and other in plugged)
+    plugged[one], plugged[other] = plugged[other], plugged[one]
+
+
+@event
+def dead(life, disks):
+    for disk in life.model.disks.keys() & set(disks):
+        del life.model.disks[disk]
+        life.model.dead.add(disk)
+    away(life, disks)
+
+
+@event
+def rot(life, disk, everything=""):
+    """`rot:a` damages the shards; `rot:a,all` the entries too."""
+    require(disk in life.model.disks)
+    life.machine.spoil(disk, "fs" if everything else "f")
+    life.model.disks[disk].shards.clear()
+    if everything:
+        life.model.disks[disk].records.clear()
+    for home in life.model.homes.values():
+        home.unnoticed_rot.add(disk)
+
+
+@event
+def lost(life, home, disks):
+    life.member(home)
+    for disk in sorted(life.model.dead & set(disks)):
+        if life.run(home, "keeper", "lost", disk).ok:
+            life.model.homes[home].marked_lost.add(disk)
+            life.model.homes[home].unnoticed_rot.discard(disk)
+
+
+def blank_disk(life, disk):
+    """Plugs in a new disk, and returns the argument that makes it a keeper."""
+    life.new_name(disk)
+    os.mkdir(life.machine.disk(disk))
+    life.model.disks[disk] = Disk(disk)
+    life.model.plugged[disk] = disk
+    return f"{disk}={life.machine.place(disk)},device={disk}"
+
+
+@event
+def add(life, home, disk):
+    model = life.model
+    life.administrator(home)
+    view = model.view(home)
+    result = life.run(home, "keeper", "add", blank_disk(life, disk))
+    if disk not in result.got_entries:
+        dead(life, disk)
+        return
+    model.write(home, ("added", disk), result.got_entries)
+    model.learn(home)
+    if result.ok:
+        model.spread(home, view, disk, spare=0)
+
+
+@event
+def fill(life, home, disk):
+    life.member(home)
+    view = life.model.view(home)
+    require(disk in life.model.plugged)
+    if life.run(home, "keeper", "fill", disk).ok and not life.model.homes[home].unnoticed_rot:
+        life.model.spread(home, view, disk, spare=0)
+
+
+@event
+def move(life, home, disk):
+    model, address = life.model, disk + "-moved"
+    life.administrator(home)
+    require(model.plugged.get(disk) == disk)
+    model.plugged[disk] = address
+    result = life.run(home, "keeper", "move", disk, f"{life.machine.place(address)},device={disk}")
+    if result.ok or result.got_entries:
+        model.disks[disk].address = model.homes[home].addresses[disk] = address
+        model.write(home, ("moved", disk), result.got_entries)
+    else:
+        model.plugged[disk] = disk
+
+
+@event
+def send(life, home):
+    life.writer(home)
+    result = life.run(home, "send")
+    for name, roll in life.model.rolls().items():
+        if roll.home == home:
+            for disk in roll.spooled_for & result.got_shards & result.got_entries:
+                life.model.disks[disk].records.add(("item", name))
+                life.model.disks[disk].shards.add(name)
+            roll.spooled_for -= result.got_shards
+    return result.got_shards | result.got_entries
+
+
+@event
+def status(life, home):
+    life.member(home)
+    view, result = life.model.view(home), life.run(home, "status")
+    if "health" in result.json:
+        life.model.learn(home)
+        health_is_true(life, home, view, result)
+    return result
+
+
+@event
+def repair(life, name):
+    model, home = life.model, life.member(name)
+    view, result = model.view(name), life.run(name, "repair")
+    if "health" in result.json:
+        silent = any(row["away"] and not row["lost"] for row in result.json["keepers"])
+        model.spread(name, view, view.disks, spare=int(silent))  # REPAIR-4
+        model.learn(name)
+        home.unnoticed_rot -= view.disks
+        health_is_true(life, name, view, result)
+    return result
+
+
+def follow(life, home, health):
+    """Does what the health advises, other than a repair."""
+    model, step, command = life.model, health["next"], shlex.split(health["command"])[1:]
+    name = next((name for name, roll in model.rolls().items() if roll.number == health["number"]),
+                None)
+    source = name and model.homes.get(model.items[name].home)
+    if step == "send":
+        if source and source.key not in model.stolen and send(life, model.items[name].home):
+            return
+        command = ["repair", "--lost", health["number"]]
+    if step == "fill":
+        fill(life, home, health["keeper"])
+    elif step in ("add-keeper", "fix-keeper"):
+        add(life, home, max(set(string.ascii_lowercase) - model.used_names))
+    elif step in ("reconnect", "mark-lost") and health["keeper"] in model.dead:
+        lost(life, home, health["keeper"])
+    elif step == "mark-lost":
+        dead(life, health["keeper"])
+        lost(life, home, health["keeper"])
+    elif command and life.run(home, *command).ok and {"--lost", "--reject"} & set(command) and name:
+        model.homes[home].given_up.add(name)
+        life.expect(not model.items[name].safe or len(model.holders(name)) < model.need,
+                    "advice-drops-card", health["says"])
+
+
+@event
+def advice(life, home):
+    """With every disk that is left, following the advice leads to a good health."""
+    life.administrator(home)
+    require(sum(bool(disk.records) for disk in life.model.disks.values()) >= life.model.need)
+    all_(life)
+    life.name_disks(home)
+    heard, result = [], repair(life, home)
+    while (health := result.json.get("health")) and health["level"] != "good":
+        heard.append(health["says"])
+        if heard.count(heard[-1]) > 2 or len(heard) > ADVICE_STEPS:
+            break
+        if health["next"] == "repair":
+            result = repair(life, home)
+        else:
+            follow(life, home, health)
+            result = status(life, home)
+    life.expect(health and health["level"] == "good", "advice-endless",
+                health["says"] if health else str(result))

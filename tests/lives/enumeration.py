@@ -1,0 +1,84 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each act that writes an entry x each split of the disks x each later act that depends on it.
+
+The disks are alike at first, so a split is just a number: the act reaches the first few. The later
+act has the other disks, or one of the first and k of the others, or all. It ends with a loss,
+because `restore` and `read` use only the disks that know least, and another key folder.
+"""
+PLANS = ((1, "abc"), (2, "abcde"))
+
+
+def unlock(home, locker="camera", by_file=False, trustees=("ana", "bo")):
+    approvals = " ".join(f"approve:{trustee},{home}" for trustee in trustees)
+    return f"ask:{home},{locker}{',file' if by_file else ''} {approvals} collect:{home}"
+
+
+def opening(need, disks, trustees):
+    """A copy abroad, two members, a kit and a witness page. All stories share these snapshots."""
+    return (f"init:{need},{disks}{',trustees' if trustees else ''} phrase:admin copy:admin,abroad "
+            "invite:admin,ed accept:ed invite:admin,reza accept:reza kit:admin,cam page:admin,p0 "
+            + (unlock("reza") if trustees else ""))
+
+
+ELECTION = "propose:reza vote:ana vote:bo settle:reza"
+NEW_TRUSTEES = ("propose:reza,trustees vote:ana vote:bo vote:ana vote:bo induct:reza,dara "
+                "induct:reza,eli induct:reza,fay")
+HANDOVER = "vote:ana vote:bo"
+RAID = "lose:admin dead:{first} advice:abroad"
+SEIZURE = "seized:admin,ed kit:admin,k1 offload:k1,R1 spy:ed"
+
+# What comes before, with all disks; the act; the later acts. {first} is the disks of the act.
+WITHOUT_TRUSTEES = (
+    ("", "kit:admin,k1", (
+        "offload:k1,R1 restore:abroad", "offload:k1,R1 " + RAID, "testify:k1,t1 read:reza",
+        "offload:k1,R1 seized:abroad,k1 restore:reza")),
+    ("", "invite:admin,mo", (
+        "accept:mo offload:mo,R1 restore:abroad", "accept:mo testify:mo,t1 read:reza",
+        "accept:mo phrase:mo away:{first} recover:mo,mo2",
+        "accept:mo seized:abroad,mo kit:abroad,k1")),
+    ("invite:admin,mo,bare accept:mo offload:cam,R0", "grant:admin,mo", (
+        "seized:abroad,mo kit:abroad,k1", "repair:reza restore:mo")),
+    ("", "offload:cam,R1", (
+        "send:cam restore:ed", "repair:reza restore:ed", "lose:cam " + RAID,
+        "seized:admin,cam advice:admin")),
+    ("offload:cam,R0", "phrase:ed", ("add:admin,x only:x recover:ed,ed2 restore:ed2",)),
+    ("offload:cam,R0", "add:admin,x", (
+        "back:x kit:abroad,k1 offload:k1,R1 restore:ed", "back:x offload:ed,R1",
+        "back:x recover:admin,new offload:new,R1",
+        "back:x invite:admin,ed accept:ed offload:ed,R1")),
+    ("offload:cam,R0", "move:admin,a", (
+        "back:a kit:abroad,k1 offload:k1,R1", "back:a recover:admin,new restore:new,{first}")),
+    ("offload:cam,R0", "seized:admin,ed", (
+        "kit:abroad,k1 page:reza,p1 handover:reza,ed", "offload:abroad,R1 offload:reza,R2 spy:ed",
+        "testify:abroad,t1,p0 testify:reza,t2,p0 testify:abroad,t3 spy:ed",
+        "recover:admin,new away:{first} kit:new,k1",
+        "status:abroad forget:abroad away:{first} kit:abroad,k1 handover:abroad,ed",
+        SEIZURE + " restore:abroad", "seized:abroad,reza all kit:admin,k1 kit:abroad,k2")),
+    ("", "revoke:admin,cam", ("offload:cam,R1 advice:abroad",)),
+    ("testify:cam,t0 consent:ed,t0", "withdraw:ed,t0", (
+        "export:admin seized:admin,ed all seized:admin,ed export:abroad",)),
+)
+WITH_TRUSTEES = (
+    ("", unlock("ed"), ("seized:admin,ed kit:admin,k1",)),
+    ("", unlock("ed", by_file=True), ("seized:admin,ed kit:admin,k1",)),
+    (unlock("ed") + " " + unlock("ed", "notes"), "seized:admin,ed", (
+        "kit:abroad,k1 page:reza,p1 testify:admin,t1,p0 spy:ed",
+        "beg:ed,ana status:ana forget:ana only beg:ed,ana", SEIZURE + " restore:reza")),
+    ("", "kit:admin,k1", (f"steal:admin {ELECTION} offload:k1,R1 restore:reza",)),
+    ("steal:admin", ELECTION, (
+        "status:cy only beg:admin,cy", "kit:reza,k1 offload:k1,R1 restore:ed")),
+    ("offload:cam,R0", f"{NEW_TRUSTEES} {HANDOVER} status:ana status:bo", (
+        "status:ed restore:ed", "kit:admin,k1 offload:k1,R1 restore:abroad")),
+)
+
+
+def stories():
+    for need, disks in PLANS:
+        for trustees, table in ((False, WITHOUT_TRUSTEES), (True, WITH_TRUSTEES)):
+            for before, act, later_acts in table:
+                for split in range(1, len(disks)):
+                    first, others = disks[:split], disks[split:]
+                    for side in sorted({others, first[-1] + others[:need], disks}):
+                        for later in later_acts:
+                            yield (f"{opening(need, disks, trustees)} {before} only:{first} {act} "
+                                   f"only:{side} {later.format(first=first)}").split()

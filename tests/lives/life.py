@@ -1,0 +1,127 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One life: the machine and the model side by side, and what all events share."""
+import contextlib
+import hashlib
+import pickle
+import re
+
+from model import Model
+
+EVENTS = {}
+
+
+class Impossible(Exception):
+    """The event cannot happen now. It is skipped, so that any part of a story can be played."""
+
+
+def require(condition):
+    if not condition:
+        raise Impossible
+
+
+def event(function):
+    """Makes `function(life, "x", "y")` the event `function:x,y`."""
+    EVENTS[function.__name__.rstrip("_")] = function
+    return function
+
+
+def content(name):
+    """The 3 kB of a card's only clip, or of a testimony."""
+    return hashlib.shake_128(name.encode()).hexdigest(1500).encode()
+
+
+def generation(row):
+    return int(re.match(r"[a-z]+-?(\d*)", row["locker"])[1] or 1)
+
+
+class Life:
+    def __init__(self, machine):
+        self.machine, self.model = machine, Model()
+
+    def snapshot(self):
+        return self.machine.snapshot(), pickle.dumps(vars(self.model))
+
+    def roll_back(self, snapshot):
+        self.machine.roll_back(snapshot[0])
+        vars(self.model).update(pickle.loads(snapshot[1]))
+
+    @contextlib.contextmanager
+    def trial(self):
+        """Undoes all but the findings: a check must not teach a key folder or refill a disk."""
+        before = self.snapshot()
+        try:
+            yield
+        finally:
+            findings = self.model.faults, self.model.counts
+            self.roll_back(before)
+            self.model.faults, self.model.counts = findings
+
+    def expect(self, holds, kind, details):
+        self.model.counts["checked: " + kind] += 1
+        if not holds:
+            self.model.faults.append((kind, details))
+            if self.machine.verbose:
+                print(f"#   FAULT {kind}: {details}")
+
+    def admit(self, limit):
+        """Counts a limit that the manual admits."""
+        self.model.counts["admitted: " + limit] += 1
+
+    def run(self, home, *arguments, typed=""):
+        if home in self.model.homes and self.model.homes[home].is_kit:
+            arguments += ("--kit", f"{home}.kit")
+        result = self.machine.run(home, arguments, self.model.plugged, typed)
+        self.expect(0 <= result.exit <= 7 and result.json.get("exit") == result.exit, "crash",
+                    f"{arguments[0]} by {home}: {result} {result.messages[-200:]}")
+        if result.exit not in (0, 7):
+            self.model.counts["refused: " + arguments[0]] += 1
+        return result
+
+    def must(self, home, *arguments):
+        """Runs a command that has no reason to fail."""
+        result = self.run(home, *arguments)
+        self.expect(result.ok, "cannot-play", f"{arguments[0]} by {home}: {result}")
+        require(result.ok)
+        return result
+
+    def new_name(self, name):
+        require(name not in self.model.used_names)
+        self.model.used_names.add(name)
+
+    def writer(self, name):
+        """The key folder or kit of that name, if its owner still has it."""
+        require(name in self.model.homes and self.model.homes[name].key not in self.model.stolen)
+        return self.model.homes[name]
+
+    def member(self, name):
+        home = self.writer(name)
+        require(not home.is_kit and home.key not in self.model.doubted)
+        return home
+
+    def administrator(self, name):
+        require(self.member(name).key == self.model.administrator)
+        return self.model.homes[name]
+
+    def lockers(self, home, first=None):
+        """The rows of `locker list`, oldest first: all, or one locker and its replacements."""
+        if self.model.lockers_changed:
+            before = self.machine.snapshot()
+            rows = self.run(home, "locker", "list").json.get("lockers", [])
+            self.machine.roll_back(before)
+        else:
+            rows = [{"locker": name, "recipient": recipient, "writable": True}
+                    for name, recipient in self.model.first_lockers.items()]
+        return sorted((row for row in rows if row["locker"].startswith(first or "")),
+                      key=generation)
+
+    def target(self, home, first):
+        """The locker that a key folder or kit writes to."""
+        rows = [row for row in self.lockers(home, first) if row["writable"]]
+        return rows[-1]["recipient"] if rows else self.model.first_lockers[first]
+
+    def name_disks(self, home):
+        """The user points at each connected disk that the key folder cannot know of."""
+        for disk, address in self.model.plugged.items():
+            if disk not in self.model.view(home).disks:
+                self.run(home, "keeper", "choose", disk, self.machine.place(address))
+                self.model.homes[home].addresses[disk] = address

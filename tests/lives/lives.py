@@ -1,0 +1,199 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plays whole lives of a production through the command, and judges them with a model. Prints TAP.
+
+A story is one line of events: 'init:1,abc kit:admin,cam only:ab offload:cam,R1 restore:admin'.
+Without a choice of stories, this plays the spoilers, 200 lives from SL_SEED on, and the whole
+enumeration; with SL_SHORT, a sample of them.
+"""
+import argparse
+import collections
+import concurrent.futures
+import contextlib
+import inspect
+import itertools
+import os
+import random
+import re
+import sys
+import tempfile
+
+import dice
+import disk_events  # noqa: F401 (these three define events)
+import enumeration
+import people_events  # noqa: F401
+import spoilers
+import work_events  # noqa: F401
+from life import EVENTS, Impossible, Life
+from machine import Machine
+
+LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 4, 20
+BATCH = 60  # stories that one job plays in a row
+
+
+def parse(text):
+    name, _, arguments = text.partition(":")
+    return EVENTS[name], arguments.split(",") if arguments else []
+
+
+class Player:
+    """Keeps a snapshot after each event, and plays only what differs from the previous story."""
+
+    def __init__(self, machine):
+        self.life, self.counts = Life(machine), collections.Counter()
+        self.played, self.snapshots = [], [self.life.snapshot()]
+
+    def play(self, story):
+        """Returns the first fault of each kind, as kind: (the story up to it, details)."""
+        life, model = self.life, self.life.model
+        shared = len(os.path.commonprefix([[text for text, _ in self.played], story]))
+        life.roll_back(self.snapshots[shared])
+        del self.played[shared:], self.snapshots[shared + 1:]
+        for text in story[shared:]:
+            if life.machine.verbose:
+                print("#", text)
+            model.faults, model.counts = [], collections.Counter(events=1)
+            function, arguments = parse(text)
+            try:
+                function(life, *arguments)
+            except Impossible:
+                model.counts["events skipped"] += 1
+            self.counts += model.counts
+            self.played.append((text, model.faults))
+            self.snapshots.append(life.snapshot())
+        found = {}
+        for index, (_, faults) in enumerate(self.played):
+            for kind, details in faults:
+                found.setdefault(kind, (story[:index + 1], details))
+        return found
+
+    def shrink(self, kind, story, details):
+        """Drops events until none can go without losing this kind of fault."""
+        for size in itertools.chain([4], itertools.repeat(1)):
+            length = len(story)
+            for end in range(length - 1, 1, -size):
+                if end < len(story):
+                    shorter = story[:max(1, end - size)] + story[end:]
+                    story, details = self.play(shorter).get(kind, (story, details))
+            if size == 1 and len(story) == length:
+                return story, details
+
+
+@contextlib.contextmanager
+def new_player(options):
+    # A keeper in memory is never safe, and /tmp may be in memory.
+    with tempfile.TemporaryDirectory(prefix="lives-", dir=os.getenv("TMPDIR", "/var/tmp")) as top:
+        yield Player(Machine(options.program, os.path.realpath(top), options.verbose))
+
+
+def play_batch(options, batch):
+    with new_player(options) as player:
+        return [(name, player.play(story)) for story, name in batch], player.counts
+
+
+def play_all(options, stories):
+    """Yields the faults and counts of each batch. Sorting puts equal beginnings together."""
+    stories = sorted(stories)
+    size = min(BATCH, len(stories) // options.jobs + 1)
+    batches = [stories[start:start + size] for start in range(0, len(stories), size)]
+    with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
+        yield from pool.map(play_batch, itertools.repeat(options), batches)
+
+
+def seed_range(text):
+    first, _, last = text.partition("-")
+    return range(int(first), int(last or first) + 1)
+
+
+def typed_story(text):
+    for one in text.split() or [""]:
+        try:
+            function, arguments = parse(one)
+            inspect.signature(function).bind(None, *arguments)
+        except (KeyError, TypeError):
+            raise argparse.ArgumentTypeError(f"'{one}' is not an event: see --help") from None
+    return text.split()
+
+
+def read_options():
+    events = "\n".join(f"  {name}:{','.join(list(inspect.signature(function).parameters)[1:])}"
+                       .rstrip(":") for name, function in sorted(EVENTS.items()))
+    parser = argparse.ArgumentParser(description=__doc__, epilog="events:\n" + events,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    add = parser.add_argument
+    add("program", type=os.path.abspath)
+    add("--story", type=typed_story, action="append", default=[], help="play this story")
+    add("--seeds", type=seed_range, default=(), metavar="FIRST[-LAST]", help="play these lives")
+    add("--episodes", type=int, choices=range(1, 13), default=3, metavar="N",
+        help="the length of a life (1 to 12, default 3)")
+    add("--splits", nargs="?", const=".", metavar="REGEX", help="play the enumeration, or a part")
+    add("--sample", type=int, metavar="N", help="only N stories of it, chosen by SL_SEED")
+    add("--spoilers", action="store_true", help="show that each invariant can fail")
+    add("--shrink", action="store_true", help="shorten one story for each kind of fault")
+    add("--jobs", type=int, default=1)
+    add("--list", action="store_true", help="print the stories, and play nothing")
+    add("-v", "--verbose", action="store_true", help="print each command and its messages")
+    options = parser.parse_args()
+    options.seed = int(os.getenv("SL_SEED", "1"))
+    if not (options.story or options.seeds or options.splits or options.spoilers):
+        short = bool(os.getenv("SL_SHORT"))
+        options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
+        options.splits, options.sample = ("^init:1", SHORT_SPLITS) if short else (".", None)
+        options.spoilers = True
+    return options
+
+
+def chosen_stories(options):
+    splits = [(story, f"split_{number}") for number, story in enumerate(enumeration.stories(), 1)
+              if options.splits and re.search(options.splits, " ".join(story))]
+    if options.sample:
+        splits = random.Random(options.seed).sample(splits, min(options.sample, len(splits)))
+    return (splits + [(dice.story(n, options.episodes), f"life_{n}") for n in options.seeds]
+            + [(story, f"story_{number}") for number, story in enumerate(options.story, 1)])
+
+
+def print_faults(options, faults):
+    for kind, examples in sorted(faults.items()):
+        story, details = min(examples, key=lambda example: len(example[0]))
+        if options.shrink:
+            with new_player(options) as player:
+                story, details = player.shrink(kind, story, details)
+        print(f"# {kind}, in {len(examples)} stories: {details}\n#   --story '{' '.join(story)}'")
+
+
+def main():
+    options = read_options()
+    stories = chosen_stories(options)
+    if options.list:
+        print("\n".join(f"{name} {' '.join(story)}" for story, name in stories))
+        return 0
+    sys.stdout.reconfigure(line_buffering=True)
+    print(f"# SL_SEED={options.seed}")
+    results, faults, counts = [], collections.defaultdict(list), collections.Counter()
+
+    def report(passed, name):
+        results.append(passed)
+        print("ok" if passed else "not ok", len(results), "-", name)
+
+    if options.spoilers:
+        with new_player(options) as player:
+            for kind in spoilers.SPOILERS:
+                report(spoilers.noticed(player, kind), f"model__notices_{kind}")
+    for played, batch_counts in play_all(options, stories):
+        counts += batch_counts
+        for name, found in played:
+            report(not found, f"{name}__keeps_the_promises")
+            for kind, (story, details) in found.items():
+                print(f"# {name}: {kind} at {story[-1]}: {details}")
+                faults[kind].append((story, details))
+    if options.seeds:
+        report(counts["checked: card-lost"] > 0, "lives__have_safe_cards_to_restore")
+    for name, count in sorted(counts.items()):
+        print(f"# {count:6} {name}")
+    print_faults(options, faults)
+    print(f"1..{len(results)}")
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

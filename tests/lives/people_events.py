@@ -1,0 +1,302 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Events of people and keys. A person's first key folder has the person's name."""
+import copy
+
+from checks import no_seized_key
+from disk_events import blank_disk
+from life import event, require
+from model import Home
+
+TRUSTEES = ("ana", "bo", "cy")
+SUCCESSORS = ("dara", "eli", "fay")
+
+
+def contact(life, role, name):
+    life.new_name(name)
+    life.must(name, role, "new", "--name", name, "--out", f"{name}.card", "--no-passphrase")
+    return f"{name}.card"
+
+
+def first_addresses(life):
+    return {disk: disk for disk in life.model.first_disks}
+
+
+@event
+def init(life, need, disks, trustees=""):
+    """`init:2,abcde` is any 2 of 5. With `,trustees`, two of ana, bo and cy unlock a locker."""
+    model = life.model
+    life.new_name("admin")
+    model.need, model.first_disks, model.trustees = int(need), disks, TRUSTEES if trustees else ()
+    options = ["--quorum", 2] if trustees else []
+    for disk in disks:
+        options += ["--keeper", blank_disk(life, disk)]
+    for name in model.trustees:
+        options += ["--trustee", contact(life, "trustee", name)]
+    life.must("admin", "init", "film", "--no-passphrase", "--need", need, "--locker", "camera",
+              "--locker", "notes", *options)
+    for name in model.trustees:
+        life.must(name, "trustee", "accept", f"{name}.invite", "--yes")
+    for name in ("admin", *model.trustees):
+        model.homes[name] = Home(name, first_addresses(life))
+        model.write("admin", ("named", name), disks)
+    with life.trial():
+        rows = life.must("admin", "locker", "list").json["lockers"]
+    model.first_lockers = {row["locker"]: row["recipient"] for row in rows}
+
+
+@event
+def copy_(life, home, name):
+    original = life.administrator(home)
+    life.new_name(name)
+    if life.run(home, "home", "abroad", "--out", life.machine.home(name), "--new-no-passphrase").ok:
+        life.model.homes[name] = Home(original.key, dict(original.addresses),
+                                      records=set(original.records), lockers=set(original.lockers))
+
+
+@event
+def kit(life, home, name):
+    model = life.model
+    life.administrator(home)
+    life.new_name(name)
+    view = model.view(home)
+    result = life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
+    if result.ok:
+        model.learn(home)
+        model.write(home, ("named", name), result.got_entries)
+        model.homes[name] = Home(name, dict(view.addresses), is_kit=True, records=view.records)
+        no_seized_key(life, view, [row["recipient"] for row in life.lockers(name)], f"kit {name}")
+
+
+@event
+def invite(life, home, person, bare=""):
+    """Without trustees, a first invitation grants the first lockers, unless it is `bare`."""
+    model = life.model
+    life.administrator(home)
+    require(person not in model.stolen | model.doubted)
+    is_new = person not in model.used_names
+    if is_new:
+        contact(life, "person", person)
+    grants = is_new and not (bare or model.trustees or model.lockers_changed)
+    lockers = model.first_lockers if grants else {}
+    (life.machine.files / f"{person}.invite").unlink(missing_ok=True)
+    result = life.run(home, "invite", f"{person}.card", *(f"--grant={name}" for name in lockers))
+    if result.ok:
+        model.learn(home)
+        if is_new:
+            model.write(home, ("named", person), result.got_entries)
+        model.invitations[person] = Home(person, dict(model.homes[home].addresses),
+                                         lockers=set(lockers.values()))
+
+
+@event
+def accept(life, person):
+    model = life.model
+    require(person in model.invitations and person not in model.stolen)
+    if life.run(person, "person", "accept", f"{person}.invite", "--yes").ok:
+        home = model.homes.setdefault(person, copy.deepcopy(model.invitations[person]))
+        home.addresses = model.invitations[person].addresses | home.addresses
+
+
+def newest(life, home, first):
+    rows = life.lockers(home, first)
+    require(rows)
+    return rows[-1]
+
+
+@event
+def grant(life, home, person, first="camera"):
+    model = life.model
+    life.administrator(home)
+    require(person in model.invitations and person not in model.stolen | model.doubted)
+    row = newest(life, home, first)
+    result = life.run(home, "locker", "grant", row["locker"], f"{person}.card")
+    if result.ok:
+        later = [("locker", row["recipient"])] if row.get("later") else []
+        model.write(home, ("grant", person, row["recipient"]), result.got_entries, later)
+
+
+@event
+def ask(life, home, first="camera", by_file=""):
+    """Requests a locker's newest replacement through the keepers, or `ask:ed,camera,file`."""
+    require(life.member(home) and life.model.trustees)
+    row = newest(life, home, first)
+    for old in life.machine.files.glob(f"{home}.request*"):
+        old.unlink()
+    result = life.run(home, "open", row["locker"], "--reason", "work", "--again",
+                      *(["--out", f"{home}.request"] if by_file else []))
+    if result.json.get("asked"):
+        life.model.requests[home] = (row, None if by_file else result.json["request"], [])
+
+
+@event
+def approve(life, trustee, home):
+    require(life.member(trustee) and life.member(home) and home in life.model.requests)
+    _, request, answers = life.model.requests[home]
+    answer = f"{home}.request.{trustee}"
+    if request:
+        if life.run(trustee, "approve", request, "--yes").ok:
+            life.model.learn(trustee)
+    elif life.run(trustee, "approve", "--in", f"{home}.request", "--out", answer).ok:
+        answers += ["--in", answer]
+
+
+@event
+def collect(life, home):
+    require(life.member(home) and home in life.model.requests)
+    row, _, answers = life.model.requests[home]
+    if life.run(home, "open", row["locker"], *answers).json.get("open"):
+        life.model.homes[home].lockers.add(row["recipient"])
+
+
+@event
+def phrase(life, name):
+    """Stores a recovery record, and writes the recovery phrase down."""
+    model, home = life.model, life.member(name)
+    require(home.key not in model.phrases)
+    result = life.run(name, "person", "words", "--way-back")
+    if result.ok:
+        words = result.json.get("words") or life.must(name, "person", "words").json["words"]
+        model.phrases[home.key] = (" ".join(row["word"] for row in words),
+                                   set() if model.trustees else set(home.lockers))
+        model.write(name, ("phrase", home.key), result.got_entries)
+
+
+@event
+def recover(life, person, name):
+    """The recovery phrase works with any one keeper; this takes the newest connected one."""
+    model = life.model
+    disks = [disk for disk in model.stored_at(("phrase", person))
+             if model.plugged.get(disk) == model.disks[disk].address]
+    require(disks and person not in model.stolen | model.doubted)
+    life.new_name(name)
+    disk, (words, lockers) = max(disks), model.phrases[person]
+    result = life.run(name, "person", "restore", "--no-passphrase", "--words-fd", 0,
+                      "--keeper", life.machine.place(model.plugged[disk]), typed=words + "\n")
+    life.expect(result.ok, "phrase-fails", f"{person} at {disk}: {result}")
+    if result.ok:
+        addresses = first_addresses(life) | {disk: model.plugged[disk]}
+        model.homes[name] = Home(person, addresses, lockers=set(lockers))
+        model.learn(name)
+
+
+@event
+def forget(life, home):
+    life.member(home)
+    life.must(home, "home", "forget")
+
+
+@event
+def lose(life, home):
+    """A laptop is destroyed, with its spool."""
+    require(life.writer(home).key not in life.model.trustees)
+    del life.model.homes[home]
+
+
+@event
+def steal(life, home):
+    """Without trustees nothing is promised against a stolen administrator, so that is left out."""
+    key = life.writer(home).key
+    require(life.model.trustees or key != life.model.administrator)
+    life.model.stolen.add(key)
+
+
+@event
+def revoke(life, home, name):
+    """Revokes a kit that nobody has stolen; its crew may go on using it."""
+    model = life.model
+    require(life.administrator(home) and ("named", name) in model.depends)
+    model.doubt(name, model.view(home))
+    life.run(home, "kit", "revoke", name)
+
+
+@event
+def seized(life, name, key):
+    model, home = life.model, life.administrator(name)
+    require(("named", key) in model.depends and key not in (home.key, *model.trustees))
+    view, is_person = model.view(name), key == "admin" or key in model.invitations
+    model.stolen.add(key)
+    model.doubt(key, view)
+    model.lockers_changed |= is_person
+    result = life.run(name, "seized", "maker" if key == "admin" else key)
+    if len(view.disks) > model.need and key in view.all("named"):
+        life.expect(result.ok, "seized-refused", f"with {sorted(view.disks)}: {result}")
+    if result.json.get("revoked") and not result.json["again"]:
+        model.write(name, ("revoked", key), result.got_entries)
+    replacements = {row["replacement"]: row["again"] for row in result.json.get("lockers", [])}
+    records = set()
+    for row in life.lockers(name) if replacements else ():
+        if row["locker"] in replacements:
+            records.add(("locker", row["recipient"]))
+            if not replacements[row["locker"]]:
+                model.write(name, ("locker", row["recipient"]), result.got_entries)
+            if row["writable"]:
+                home.created.add(row["recipient"])
+    if result.ok and is_person:
+        model.learn(name)
+        if key not in model.seized:
+            model.write(name, ("seized", key), result.got_entries, records)
+        model.seized.add(key)
+        model.counts["seizures answered"] += 1
+
+
+def motion_step(life, home, result):
+    record = ("motion", len(life.model.authority))
+    if result.got_entries:
+        life.model.write(home, record, result.got_entries)
+        life.model.homes[home].records.discard(record)  # until it has read the journal again
+        life.model.authority.add(record)
+
+
+@event
+def propose(life, home, trustees=""):
+    """A member proposes to become administrator; `propose:ed,trustees` dara, eli and fay."""
+    model = life.model
+    require(life.member(home) and model.trustees)
+    if trustees:
+        contacts = [contact(life, "trustee", name) for name in SUCCESSORS]
+        result = life.run(home, "order", "trustees", *contacts, "--quorum=2", "--dealers=ana,bo")
+    else:
+        require(home in model.invitations and model.administrator in model.stolen)
+        result = life.run(home, "order", "maker", f"{home}.card")
+    model.motion = result.json.get("order", "")
+    motion_step(life, home, result)
+
+
+@event
+def vote(life, trustee):
+    """The trustee's next step in the motion: to vote, to pass the share on, or to hand over."""
+    model = life.model
+    require(life.member(trustee) and model.motion)
+    result = life.run(trustee, "approve", model.motion, "--yes")
+    motion_step(life, trustee, result)
+    if result.json.get("did") == "handed-over":
+        model.handed_over.add(trustee)
+        if len(model.handed_over) == 2:
+            model.trustees = SUCCESSORS
+            model.counts["trustees replaced"] += 1
+
+
+@event
+def induct(life, home, trustee):
+    """A member invites a new trustee, who accepts."""
+    model = life.model
+    require(life.member(home) and trustee in model.used_names - model.homes.keys())
+    life.run(home, "invite", f"{trustee}.card")
+    result = life.run(trustee, "trustee", "accept", f"{trustee}.invite", "--yes")
+    if result.ok:
+        model.homes[trustee] = Home(trustee, dict(model.homes[home].addresses))
+        motion_step(life, trustee, result)
+
+
+@event
+def settle(life, name):
+    model, home = life.model, life.member(name)
+    require(model.motion and home.key != model.administrator)
+    view, result = model.view(name), life.run(name, "order", "settle", "--undo", 0)
+    if result.ok:
+        model.doubt(model.administrator, view)
+        model.cancel_unseen(view)
+        model.learn(name)
+        model.write(name, ("revoked", model.administrator), result.got_entries)
+        model.administrator = home.key
+        model.counts["administrators replaced"] += 1
