@@ -4,8 +4,8 @@
 // during work, warns before the tab is closed, and allows only one tab.
 "use strict";
 
-/* global _, big, canWriteFolders, endSession, engineProblem, heading, hear, held, isWorking, show,
-   soft, world */
+/* global _, big, canWriteFolders, endSession, engineProblem, heading, hear, isWorking, show,
+   soft */
 /* exported browserProblem, guardWork, lockNow, stayAwake, waitForOtherTab, warnOfClosing */
 
 const IDLE_MS = 600 * 1000; // SL_WEB_ALONE_S
@@ -49,18 +49,18 @@ function keepWakeLock() {
 
 /**
  * Called every second, and with each click or key. The click that wakes a laptop comes too late.
+ * Every screen locks, whatever it holds. Only a card's backup and a playing clip delay that.
  * @param {boolean} touched
  */
 function guardWork(touched) {
     const playing = [...document.querySelectorAll("video")].some((video) =>
         !video.paused && !video.ended && video.readyState > 2);
-    const needed = guard.holders > 0 || isWorking("CARD", "GUIDED"); // the user must answer
-    const secrets = held.size > 0 || world.runs.length > 0 || document.querySelector("textarea");
-    const idle = Date.now() - guard.touched > IDLE_MS && !needed;
+    const needed = isWorking("CARD", "GUIDED"); // the user must answer
+    const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS && !needed; // a clock can go back
     if (touched || playing || needed || idle)
         guard.touched = Date.now();
     keepWakeLock();
-    if (idle && secrets)
+    if (idle)
         lockNow();
 }
 

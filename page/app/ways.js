@@ -4,7 +4,7 @@
 // journey registers itself with addWay().
 "use strict";
 
-/* global _, big, button, canWriteFolders, follow, heading, held, leaveFilm, lockNow, make, moment,
+/* global _, big, button, canWriteFolders, follow, heading, leaveFilm, lockNow, make, moment,
    part, show, soft, stage */
 /* exported addWay, drawWays, forgetWays, useChrome, waysAbove */
 
@@ -44,7 +44,7 @@ function drawWays() {
     follow(part("ways"), make("nav", {}, all.map(({ start, title }) => make("button", {
         type: "button", "data-does": start.name, "aria-current": start === way && "page",
         onclick: () => go(start),
-    }, title())), held.size > 0 && button("lock", _("Lock now"), lockNow)));
+    }, title())), stage.name !== "alone" && button("lock", _("Lock now"), lockNow)));
 }
 
 /**

@@ -93,7 +93,8 @@ async function main() {
         drawWays();
         draw();
     });
-    for (const event of ["pointerdown", "keydown"])
+    // The server locks only a session that was used, and voice control presses no key or button.
+    for (const event of ["pointerdown", "keydown", "click", "input", "drop"])
         document.addEventListener(event, () => Object.assign(world, { touched: true }), true);
     window.addEventListener("dragover", (event) => event.preventDefault());
     window.addEventListener("drop", takeDroppedFiles);

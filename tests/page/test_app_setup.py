@@ -68,6 +68,10 @@ def the_checklist_leads_to_a_kit_that_works(film):
     page = send(film, "person-ana", "safelight.html")
     assert page.read_bytes() == app.PAGE.with_name("safelight.html").read_bytes()
 
+    user.run("guard.touched -= IDLE_MS + 1")
+    user.at("alone")
+    assert user.run("setupPassphrases.size") == 0
+
     come_back(film)
     film.newcomer("trustee", "ana")
     take(film, "ana.card")
