@@ -531,6 +531,26 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
     return SL_OK;
 }
 
+/* On its own, a keeper seems to lack nothing, however old it is. */
+static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct sl_journal *j,
+                                         size_t place, struct sl_err *err)
+{
+    bool awaited = false;
+
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        if (i != place && !j->keepers[i].away)
+            return SL_OK;
+        awaited |= i != place && !sl_vault_lost(v, i);
+    }
+    if (!awaited)
+        return SL_OK;
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("keeper '%s' may still be out of date: no other keeper is reachable\n"
+          "  connect the keepers that hold the newest rolls, then run the command again"),
+        v->keepers[place].alias);
+}
+
 sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          bool dry_run, struct sl_filled *ret, struct sl_err *err)
 {
@@ -542,5 +562,6 @@ sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     SL_TRY(sl_vault_find_keeper(open.vault, alias, &place, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    return sl_keepers_fill(sl, &open, j, place, dry_run, ret, err);
+    SL_TRY(sl_keepers_fill(sl, &open, j, place, dry_run, ret, err));
+    return check_other_keeper_answered(open.vault, j, place, err);
 }
