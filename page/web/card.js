@@ -6,7 +6,7 @@
 
 /* global _, amount, bar, clockTime, heading, isSlow, itSaid, make, named, progressOf, say, soft,
    stopButton, timeLeft, warning, world */
-/* exported offloads, remarks, safeLine, timeOf, working */
+/* exported moveAdvice, offloads, remarks, safeLine, timeOf, working */
 
 /**
  * Only the answer of this very run counts, and never a bar. A verdict that rests on what somebody
@@ -19,6 +19,12 @@ function colourOf(one) {
         answer.safe !== true || answer.dry_run !== false || answer.reason_kinds.length > 0)
         return "red";
     return answer.said_disks === 0 && !answer.pulled_card ? "green" : "amber";
+}
+
+/** @param {Told} answer of an offload that is safe */
+function moveAdvice(answer) {
+    return answer.move_disks > 0 && soft(_("One raid here would take this footage."), " ",
+        say(_("Take %s of the verified disks to another place today."), answer.move_disks));
 }
 
 function offloads() {

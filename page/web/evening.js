@@ -7,9 +7,10 @@
 
 /* global _, alias, amount, askProductionName, back, big, blankDisks, button, bytesOf, diskOf,
    diskWarnings, draw, field, form, go, heading, held, isKnown, itSaid, keyOf, kitLocker,
-   lookAround, make, moment, named, newPassphrase, newProduction, noAlias, onSet, picture, question,
-   readers, remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble, typed, unlock,
-   unmountedDisks, warning, warningLabel, whatFailed, within, world, writePhrase, writing, wrong */
+   lookAround, make, moment, named, newPassphrase, newProduction, noAlias, oneKeeperWarning, onSet,
+   picture, question, readers, remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble,
+   typed, unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world, writePhrase,
+   writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
@@ -153,7 +154,7 @@ function askNames(plan) {
 
 /** @type {Step} */
 function askLost(plan) {
-    const all = plan.keepers.length, usual = Math.floor((all - 1) / 2);
+    const all = plan.keepers.length, usual = all - world.proposedNeed[all];
     const room = (/** @type {number} */ lost) =>
         (all - lost) * Math.min(...plan.keepers.map((disk) => disk.free_bytes));
     plan.lost = 1;
@@ -163,7 +164,11 @@ function askLost(plan) {
         Array.from({ length: all - 1 }, (unused, i) => i + 1).map((lost) => make("p", {},
             button("lost-" + lost, say(_("%s of %s: space for %s of footage"), lost, all,
                 amount(room(lost))), () => done(Object.assign(plan, { lost }) && 1),
-            lost === usual ? "main" : ""))), back(done)]);
+            lost === usual ? "main" : ""),
+            lost < usual && make("span soft", {},
+                _("A raid during a backup would take the film.")))),
+        make("p", {}, say(_("With %1$s, keep %2$s of the disks up to date in another place."),
+            usual, all - usual)), oneKeeperWarning(all - usual), back(done)]);
 }
 
 /** @type {Step} */
@@ -198,7 +203,7 @@ function askLastYes(plan) {
             picture(disk, [named(plan.names[i]), ": ", _("stores the film")])),
         keys.map((disk) => picture(disk, _("holds the key; store it elsewhere")))),
         big(say(_("Of the %s disks with the film, %s may be lost."), plan.keepers.length,
-            plan.lost)),
+            plan.lost)), oneKeeperWarning(plan.keepers.length - plan.lost),
         keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) && warning(
             _("A key may be on a partition of another disk here. Make sure that it is not.")),
         diskWarnings(plan.keepers), soft(_("Nothing has been written yet.")),

@@ -5,8 +5,8 @@
 "use strict";
 
 /* global _, amount, APART, bar, big, button, colourOf, heading, hear, isFolder, listed, locale,
-   make, named, post, progressOf, redTape, safeLine, say, soft, stepHost, stopButton, timeLeft,
-   timeOf, warning, working, world, wrong */
+   make, moveAdvice, named, post, progressOf, redTape, safeLine, say, soft, stepHost, stopButton,
+   timeLeft, timeOf, warning, working, world, wrong */
 /* exported activityView, cardCounts, notSafeView, safeView, stepView */
 
 /** @typedef {(reply: string | Told) => any} Reply a word, or a disk that was chosen */
@@ -260,5 +260,5 @@ function safeView(one, answer) {
                 _("Then take the tape off, and format the card in the camera."))]),
     big(_("Write this on the card report:")),
     make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one))),
-    soft(_("All copies are in one place. Take one disk elsewhere today."))];
+    moveAdvice(answer)];
 }

@@ -5,10 +5,11 @@
 // closed.
 "use strict";
 
-/* global _, afterSeizure, awayWords, bar, begin, big, button, calendars, chooseKey, digits, draw,
-   go, heading, hear, itSaid, listed, locale, make, moment, named, noteOldKits, oldKitsWarning,
-   post, progressOf, readers, replaceDisk, run, say, show, soft, stopButton, timeLeft, trouble,
-   unlock, unmountedDisks, warning, whatFailed, within, world, addRemoteKeeper */
+/* global _, addRemoteKeeper, afterSeizure, awayWords, bar, begin, big, button, calendars,
+   chooseKey, digits, draw, go, heading, hear, itSaid, listed, locale, make, moment, named,
+   noteOldKits, oldKitsWarning, post, progressOf, readers, replaceDisk, run, say, show, soft,
+   stopButton, timeLeft, trouble, unlock, unmountedDisks, updateDisk, warning, whatFailed, within,
+   world */
 /* exported startJob */
 
 const LEVELS = ["good", "unknown", "weak", "damaged", "disputed"]; // from best to worst
@@ -204,6 +205,7 @@ function healthView(seen, key) {
             button("repair", _("Verify and repair"), () => startJob("repair", {}, key)
                 .then(() => show("health", () => healthView(seen, key))),
             next === "repair" ? "main" : ""),
+            button("update-disk", _("Update a disk"), () => then(updateDisk(key))),
             button("replace", _("Replace or add a disk"), () => then(replaceDisk(status, key)),
                 ["add-keeper", "mark-lost"].includes(next) ? "main" : ""),
             !world.noRemoteKeepers && button("add-server", _("Add a keeper on the internet"),

@@ -4,7 +4,7 @@
 "use strict";
 
 /* global _, listed, make, say */
-/* exported raidLines */
+/* exported oneKeeperWarning, raidLines */
 
 /** @param {Told} raid */
 function raidName(raid) {
@@ -13,6 +13,24 @@ function raidName(raid) {
     if (raid.what === "country")
         return say(_("Everything in %s"), raid.name);
     return say(raid.what === "operator" ? _("Everything at %s") : _("The disk %s"), raid.name);
+}
+
+/** @param {number} need keepers restore the film */
+function oneKeeperWarning(need) {
+    return need === 1 && make("p", {},
+        _("One keeper and a key that can read the film are enough to see it. Store them apart."));
+}
+
+/**
+ * The command computes the numbers (src/common/base/raid_plan.h).
+ * @param {Told} raid
+ */
+function raidAdvice(raid) {
+    return [[raid.move_disks, _("Disks to keep in another place, each with every roll: %s.")],
+        [raid.update_keepers, _("Other keepers to connect and bring up to date: %s.")],
+        [raid.add_keepers, _("Keepers to add out of this raid's reach: %s.")],
+        [raid.add_on_set, _("Too few keepers then remain for a backup. Disks to add on set: %s.")],
+    ].map(([count, sentence]) => count > 0 && make("p", {}, say(sentence, count)));
 }
 
 /**
@@ -27,9 +45,7 @@ function raidLine(raid, status) {
         make("p", {}, raid.keepers.length > 0 &&
             [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
             say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
-        !raid.suffice && make("p", {}, raid.what === "machine"
-            ? _("Take a disk to another place, or add a keeper elsewhere.")
-            : _("Add a keeper elsewhere.")));
+        raidAdvice(raid));
 }
 
 /**

@@ -6,8 +6,8 @@
 
 /* global _, addSetupPeople, APART, askFriend, big, button, callPerson, changeRules, changeSetup,
    closeSetup, createProduction, dropZone, heading, listed, lockerTitle, make, makeCrewKit, named,
-   peopleWithRole, personOptions, raidLines, removeFromSetup, restartSetup, say, sendToPerson,
-   setupHost, setupKey, setupRoleName, soft, stage, warning, writePhrase */
+   oneKeeperWarning, peopleWithRole, personOptions, raidLines, removeFromSetup, restartSetup, say,
+   sendToPerson, setupHost, setupKey, setupRoleName, soft, stage, warning, writePhrase */
 /* exported checklistView */
 
 /** @typedef {(setup: Setup) => any} SetupTask */
@@ -127,7 +127,9 @@ function setupRules(list) {
     return make("ul", { id: "setup-rules" },
         list.keepers.length > 0 && make("li", {}, say(
             _("Keepers needed to restore the film: any %1$s of %2$s."), list.need,
-            list.keepers.length)),
+            list.keepers.length), " ",
+        say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / list.need)),
+        oneKeeperWarning(list.need)),
         trustees.length > 0 && make("li", {}, list.situation === "abroad"
             ? say(_("Only %s can unlock the film."), trustees[0].name)
             : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,

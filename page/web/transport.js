@@ -77,6 +77,7 @@ function noteAround(cards, found) {
     looked = world.plugs;
     if (cards.status === 410) // a session has just ended
         world.plugs = -1;
+    world.proposedNeed = found.proposed_need || world.proposedNeed;
     world.drives = found.drives || [];
     world.disks = (cards.plugged || []).map((/** @type {Told} */ disk) =>
         ({ ...disk, path: pathOf(disk, "folder"), name: nameOf(pathOf(disk, "folder")) }));

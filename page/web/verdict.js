@@ -5,9 +5,9 @@
 "use strict";
 
 /* global _, again, amount, APART, awayWords, big, button, colourOf, copyKey, diskOf, draw, go,
-   guidedCard, guidedRun, heading, isFolder, itSaid, keeperBars, listed, make, named, nameOf,
-   offloads, onSet, pathOf, progressOf, redTape, remarks, remedyFor, reveal, safeLine, say, soft,
-   timeOf, unmountedDisks, warningsOf, working, world, writing */
+   guidedCard, guidedRun, heading, isFolder, itSaid, keeperBars, listed, make, moveAdvice, named,
+   nameOf, offloads, onSet, pathOf, progressOf, redTape, remarks, remedyFor, reveal, safeLine, say,
+   soft, timeOf, unmountedDisks, warningsOf, working, world, writing */
 /* exported cardsAbove, earlierCards, forgetCards */
 
 const clicks = {
@@ -188,7 +188,7 @@ function safe(one, answer, allGreen) {
     amber && settle(one, answer), big(_("Write this on the card report:")),
     make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one)),
         confirmed && [APART, _("confirmed by the production team")]),
-    answer.far === 0 && soft(_("All copies are in one place. Take one disk elsewhere today.")),
+    moveAdvice(answer),
     (!amber || confirmed) && remarks(answer)];
 }
 

@@ -31,7 +31,8 @@ CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
 class Desk:
     """Three keepers on their own disks, a stick with a kit, and cards."""
 
-    def __init__(self, laptop: Laptop, passphrase: str = "", kit_on: str = "") -> None:
+    def __init__(self, laptop: Laptop, passphrase: str = "", kit_on: str = "",
+                 need: int = 2) -> None:
         """`kit_on`: the kit is on this keeper's disk instead."""
         if not os.path.exists("/dev/loop-control") or shutil.which("mkfs.ext4") is None:
             raise Skip("no loop devices, or no mkfs.ext4")
@@ -43,7 +44,7 @@ class Desk:
         self.stick = self.places.get(kit_on, laptop.top / "STICK")
         self.stick.mkdir(exist_ok=True)
         keepers = [f"--keeper={name}={self.places[name]}/film,device={name}" for name in KEEPERS]
-        laptop.say("maker", "init", "film", *keepers, "--need=2", "--locker=camera",
+        laptop.say("maker", "init", "film", *keepers, f"--need={need}", "--locker=camera",
                    "--no-passphrase")
         (laptop.top / "words").write_text(passphrase, "utf-8")
         laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--low-memory",
@@ -243,6 +244,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         told = page.result("safe")
         assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
         assert page.filled() == {"amber"} and CONDITION in page.text("h1").replace("\n", " ")
+        page.reads("Take 2 of the verified disks")
 
         for name in KEEPERS:
             desk.plug(name, "green 1" if name == "green" else "")
@@ -306,6 +308,24 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     assert desk.restored("B001") == wanted
 
 
+def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
+    """The first step of docs/crew/three-disks.md; test_app_team.py has the update."""
+    desk = Desk(laptop, need=1)
+    desk.card("C001", 5000)
+    desk.eject("green")
+    with Assistant(desk, "red", "blue") as page:
+        page.choose_card("C001", "C001")
+        page.step("connect", "no")
+        page.start_copying()
+        page.pull("pull-card", "C001")
+        page.cycle_disk("red")
+        page.cycle_disk("blue")
+        page.return_card("C001")
+        page.step("eject", "no")
+        assert page.result("safe")["move_disks"] == 1
+        page.reads("Take 1 of the verified disks")
+
+
 def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
     """PAGE-4, PAGE-9, PAGE-10. Linux lets nobody eject a disk on which a file is open."""
     desk = Desk(laptop)
@@ -336,7 +356,7 @@ def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
 sys.exit(run_cases("app_offload", [
     the_native_command_asks_the_same_steps,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
-    a_killed_tab_proves_nothing_and_the_offload_resumes,
+    a_killed_tab_proves_nothing_and_the_offload_resumes, two_of_three_disks_are_enough_on_set,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
 ], short=[
     the_native_command_asks_the_same_steps,

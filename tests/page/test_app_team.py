@@ -15,6 +15,7 @@ import app
 from app_screens import AppUser, run_cases
 from people_screens import PASSPHRASE, Steps
 from test_app_people import Film
+from window import every_screen_fits_and_speaks_every_language
 
 
 class QuickSteps(Steps):
@@ -69,13 +70,52 @@ def a_seizure_a_new_disk_and_a_new_kit(film: Film) -> None:
     assert next(film.top.glob("back/**/C1.MXF")).read_bytes() == film.clip.read_bytes()
 
 
+def a_member_updates_a_disk_that_was_away(film: Film) -> None:
+    """From one other disk. The native program then restores from the updated disk alone."""
+    user, disks = film.user, {name: film.stick(name) for name in ("red", "grey", "green")}
+    film.run("director", "init", "shoot", "--need=1", "--locker=camera", "--no-passphrase",
+             *(f"--keeper={name}={disk},device={name}" for name, disk in disks.items()))
+    film.newcomer("person", "runner")
+    film.run("director", "invite", "runner.card")
+    film.run("runner", "person", "accept", "runner.invite", "--yes")
+    film.run("director", "kit", "camera", "--out=set.kit", "--new-no-passphrase")
+    green = disks["green"].rename(film.top / "green")
+    film.run("set", "offload", "--kit=set.kit", "--to=camera", "--roll=A2", "card",
+             "--without=green")  # as the app does for an absent disk
+    user.again()
+    user.click("updateDiskInApp")
+    user.drop_folders(green)
+    user.click("continue")
+    user.at("key")
+    user.drop_folders(film.stick("runner"))
+    user.reads("Too few keepers are reachable", "#at-update-disk")
+    user.click("keepers")
+    user.drop_folders(disks["grey"])
+    user.click("continue")
+    user.reads("some data is missing", "[data-does=update-green]")
+    user.look("update-disk")
+    user.click("update-green")
+    user.reads("The disk is up to date", "h1")
+    user.reads("no spare keeper", "#warnings")
+    user.look("updated-disk")
+    user.click("read")
+    user.at("first")
+    for name in ("red", "grey"):
+        disks[name].rename(film.top / name)
+    green.rename(disks["green"])
+    film.run("director", "restore", "camera/A2", "updated")
+    assert next(film.top.glob("updated/**/C1.MXF")).read_bytes() == film.clip.read_bytes()
+
+
 def main() -> int:
     """Needs the built page."""
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
         return 0
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as user:
-        return run_cases("team", [a_seizure_a_new_disk_and_a_new_kit],
+        return run_cases("team", [a_seizure_a_new_disk_and_a_new_kit,
+                                  a_member_updates_a_disk_that_was_away,
+                                  every_screen_fits_and_speaks_every_language],
                          Film(pathlib.Path(top), user, QuickSteps))
 
 

@@ -59,6 +59,21 @@ def damage_is_shown_and_repaired(laptop: Laptop) -> None:
     laptop.say("", "check")
 
 
+def a_disk_is_updated(laptop: Laptop) -> None:
+    """It lacks a shard."""
+    with_a_roll(laptop)
+    missing = next((laptop.top / "Oslo").glob("*/f/*/*"))
+    missing.unlink()
+    window = Window(laptop)
+    for button in ("theHealth", "update-disk", "update-Oslo"):
+        window.click(button)
+    window.reads("The disk is up to date", "h1")
+    assert missing.exists()
+    window.click("read")
+    window.has("#health")
+    window.look("health-updated")
+
+
 def a_repair_shows_progress_and_can_be_stopped(laptop: Laptop) -> None:
     """The run stands still at its passphrase."""
     with_a_roll(laptop)
@@ -141,6 +156,6 @@ def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> Non
 
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
-        damage_is_shown_and_repaired, a_repair_shows_progress_and_can_be_stopped,
+        damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
         a_dead_disk_is_replaced, a_seizure_is_confirmed_and_the_old_kit_is_not_offered,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

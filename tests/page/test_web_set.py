@@ -581,6 +581,7 @@ def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
     window.click("on")
     window.answer("names", keeper_0="red", keeper_1="blue", keeper_2="grey")
     window.has("#at-lost")
+    assert window.count(".main[data-does=lost-2]") == 1
     window.look("lost")
     window.click("lost-1")
     window.answer("name")

@@ -144,6 +144,7 @@ that "init__says_what_the_first_passphrase_is_for" \
     hears "Write it down with the label: film, to see the film."
 that "init__says_what_the_second_is_for" hears "Write it down with the label: film, to offload."
 that "init__shows_the_words_for_it" heard "init film --keeper 'RED=/media/ana/RED,device=red'"
+that "init__proposes_any_one_of_three" heard "any 1 of 3 keepers"
 that "init__leaves_a_kit_and_no_key" [ "$(ls new)" = film.kit ]
 that "init__copies_the_home_to_a_second_stick" [ -s SPARE/safelight/productions/film/vault.age ]
 that "init__tells_them_apart" hears "cannot tell whether that disk is separate from its own"

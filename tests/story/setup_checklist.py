@@ -100,7 +100,7 @@ def two_silent_trustees__do_not_keep_the_editor_from_the_film():
     planned(editors=["eddie"])
     setup("person sara --role crew")
     made = setup("create")
-    assert (made["need"], made["quorum"]) == (2, 3)
+    assert (made["need"], made["quorum"]) == (1, 3)
     assert row("anahita")["next"] == "wait-editor"
     join_and_ask("eddie")
     setup("confirm eddie")
@@ -288,6 +288,20 @@ def a_list_that_somebody_else_encrypted__is_refused():
     to = run("director", "person new --name Director --out own.card")["recipient"]
     run("director", f"encrypt -r {to} --force -o director/setup/list.age plain")
     setup(fails="bad-checklist")
+
+
+@CASES.append
+def k__of_disks_leaves_enough_on_set_and_enough_elsewhere():
+    def advice(listed):
+        raid, = (one for one in listed["raids"] if one["what"] == "machine")
+        return listed["need"], raid["move_disks"], raid["add_on_set"]
+
+    planned(trustees=[])
+    assert advice(setup("set --need 2")) == (2, 2, 2)
+    assert advice(setup("set --need 0")) == (1, 1, 0)
+    for disk, need in ("d", 1), ("e", 2):
+        os.mkdir(disk)
+        assert advice(setup(f"keeper {disk}={os.getcwd()}/{disk},device={disk}")) == (need, need, 0)
 
 
 @CASES.append

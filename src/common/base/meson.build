@@ -23,6 +23,7 @@ sources = files(
   'os_storage.c',
   'os_volumes.c',
   'paged.c',
+  'raid_plan.c',
   'system_files.c',
   'table.c',
   'user_paths.c',

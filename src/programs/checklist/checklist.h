@@ -71,6 +71,8 @@ struct sl_setup_report {
     char lockers[SL_SETUP_LOCKERS_MAX][SL_ALIAS_MAX + 1];
     struct sl_setup_person_row people[SL_SETUP_PEOPLE_MAX];
     struct sl_setup_keeper_row keepers[SL_KEEPERS_MAX];
+    unsigned keepers_in_use; /* not marked as lost */
+    uint32_t disks;          /* bit i: keeper i is not a server */
     struct sl_status_raid raids[SL_RAIDS_MAX];
     struct {
         const char *kind;

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/raid_plan.h"
 #include "checklist/internal.h"
 #include "context/credentials.h"
 #include "keeper/keeper.h"
@@ -188,10 +189,20 @@ static void describe_planned(const struct sl_keeper_info *k, struct sl_keeper_li
     (void)snprintf(line->disk, sizeof line->disk, "%.*s", (int)strcspn(host, "/"), host);
 }
 
+/* Whether only disks that were carried away would survive the seizure of this machine. */
+static bool relies_on_disks(const struct sl_setup_report *r)
+{
+    for (unsigned i = 0; i < r->raid_count; i++)
+        if (strcmp(r->raids[i].what, "machine") == 0)
+            return r->raids[i].left == 0 && r->disks != 0;
+    return false;
+}
+
 /* About half of the keepers, or fewer if that lets the film survive a raid. */
 static unsigned usual_need(const struct sl_setup_report *r, unsigned keepers)
 {
-    unsigned need = keepers > 0 ? (keepers + 1) / 2 : 1;
+    unsigned need =
+        keepers == 0 || relies_on_disks(r) ? sl_proposed_need(keepers) : (keepers + 1) / 2;
 
     for (unsigned i = 0; i < r->raid_count; i++)
         if (r->raids[i].left > 0 && r->raids[i].left < need)
@@ -216,11 +227,14 @@ sl_rc sl_setup_assess_raids(struct sl_setup *s, struct sl_err *err)
     }
     struct planned *p = calloc(1, sizeof *p);
     SL_TRY(sl_have(p, err));
+    r->disks = 0;
     for (size_t i = 0; i < l->keeper_count; i++) {
         describe_planned(&l->keepers[i].info, &p->lines[i]);
         p->lines[i].lost = l->created && (s->open.vault->lost >> i & 1) != 0;
         keepers += p->lines[i].lost ? 0 : 1;
+        r->disks |= p->lines[i].far ? 0 : 1u << i;
     }
+    r->keepers_in_use = keepers;
     sl_keepers_raids(l->created ? s->open.vault : v, p->lines, p->where, r->raids, &r->raid_count);
     free(p);
     for (unsigned i = 0; i < r->raid_count; i++)

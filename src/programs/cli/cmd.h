@@ -94,11 +94,6 @@ void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key);
 const char *sl_cli_only_key_word(enum sl_only_key key); /* the value for JSON */
 /* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_counted(const struct sl_status *s);
-/* Describe raids alone. Bit i of `here` is set if keeper i is reachable. */
-void sl_cli_print_raid(struct sl_cli_out *o, const struct sl_status_raid *r, uint32_t here,
-                       unsigned keepers, unsigned need);
-void sl_cli_raid_list_json(struct sl_json_pen *p, const struct sl_status_raid *raids,
-                           unsigned count, const char *const keepers[SL_KEEPERS_MAX]);
 /* Reports what each raid would leave, what is left now, and what to do next. `distrusted` is as in
  * struct sl_health. */
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted);

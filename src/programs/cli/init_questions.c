@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/raid_plan.h"
 #include "base/user_paths.h"
 #include "base/windows_paths.h"
 #include "cli/cmd.h"
@@ -430,6 +431,7 @@ static sl_rc ask_names(struct planning *p, struct sl_err *err)
 static sl_rc ask_lost(struct planning *p, struct sl_err *err)
 {
     unsigned all = p->keeper_count, lost = 1;
+    const unsigned need = sl_proposed_need(all);
 
     sl_cli_explain(
         &p->cli->out, "%s",
@@ -439,8 +441,22 @@ static sl_rc ask_lost(struct planning *p, struct sl_err *err)
         sl_cli_explain(&p->cli->out,
                        _("  to survive the loss of %u of the disks: %u.%u times the film's size\n"),
                        i, all / (all - i), all * 10 / (all - i) % 10);
-    SL_TRY(ask_number(p, _("how many disks may be lost"), all > 2 ? (all - 1) / 2 : 1,
-                      (struct span){ 1, all - 1 }, &lost, err));
+    if (all > 2)
+        sl_cli_explain(
+            &p->cli->out,
+            _("With %u, the film can survive a raid on the set: back up to %u disks there, and "
+              "keep %u up to date in another place. With a lower number, it cannot.\n"),
+            all - need, need + 1, need);
+    else
+        sl_cli_explain(&p->cli->out, "%s",
+                       _("Each backup needs both disks, so a raid on the set would take the film. "
+                         "A third disk prevents that.\n"));
+    sl_cli_explain(&p->cli->out,
+                   _("With %u, one disk and a key that can read the film are enough to see it. "
+                     "Store them apart.\n"),
+                   all - 1);
+    SL_TRY(ask_number(p, _("how many disks may be lost"), all - need, (struct span){ 1, all - 1 },
+                      &lost, err));
     p->plan->job.need = all - lost;
     return SL_OK;
 }

@@ -88,6 +88,7 @@ sources = files(
   'progress_bar.c',
   'progress_panel.c',
   'question.c',
+  'raid_list.c',
   'record_add.c',
   'record_page.c',
   'record_show.c',

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/raid_list.h"
 
 /* ---- text ---- */
 
@@ -50,16 +51,39 @@ static const char *explain(const char *step)
     return step;
 }
 
+static struct sl_cli_keepers keepers_of(const struct sl_setup_report *r)
+{
+    struct sl_cli_keepers k = {
+        .need = r->need, .count = r->keepers_in_use, .reachable = UINT32_MAX, .disks = r->disks
+    };
+
+    for (unsigned i = 0; i < r->keeper_count; i++)
+        k.names[i] = r->keepers[i].name;
+    return k;
+}
+
+static void print_need(struct sl_cli_out *o, const struct sl_setup_report *r)
+{
+    sl_cli_sentence(o, _("  any %u of %u keepers restore the film\n"), r->need, r->keeper_count);
+    sl_cli_sentence(o, _("  together they store %u.%u times the film's size\n"),
+                    r->keeper_count / r->need, r->keeper_count * 10 / r->need % 10);
+    if (r->need == 1)
+        sl_cli_sentence(o, "  %s\n",
+                        _("One keeper and a key that can read the film are enough to see it. Store "
+                          "them apart."));
+}
+
 void sl_cli_print_checklist(struct sl_cli_out *o, const struct sl_setup_report *r)
 {
+    const struct sl_cli_keepers keepers = keepers_of(r);
+
     sl_cli_sentence(o, _("checklist of '%s'\n"), r->production);
     if (r->keeper_count > r->need)
-        sl_cli_sentence(o, _("  any %u of %u keepers restore the film\n"), r->need,
-                        r->keeper_count);
+        print_need(o, r);
     if (r->quorum > 0 && r->trustees >= r->quorum)
         sl_cli_sentence(o, _("  any %u of %u trustees unlock a locker\n"), r->quorum, r->trustees);
     for (unsigned i = 0; i < r->raid_count; i++)
-        sl_cli_print_raid(o, &r->raids[i], UINT32_MAX, r->keeper_count, r->need);
+        sl_cli_print_raid(o, &r->raids[i], &keepers);
     for (unsigned i = 0; i < r->locker_count; i++)
         sl_cli_sentence(o, "locker %s\n", r->lockers[i]);
     for (unsigned i = 0; i < r->person_count; i++) {
@@ -120,12 +144,11 @@ static void write_person(struct sl_json_pen *p, const struct sl_setup_person_row
 
 static void write_keepers(struct sl_json_pen *p, const struct sl_setup_report *r)
 {
-    const char *names[SL_KEEPERS_MAX] = { NULL };
+    const struct sl_cli_keepers keepers = keepers_of(r);
 
     sl_json_array(p, "keepers");
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_setup_keeper_row *k = &r->keepers[i];
-        names[i] = k->name;
         sl_json_object(p, NULL);
         sl_json_word(p, "name", k->name);
         sl_cli_pen_name(p, "place", "place64", k->place);
@@ -136,7 +159,7 @@ static void write_keepers(struct sl_json_pen *p, const struct sl_setup_report *r
         sl_json_end(p);
     }
     sl_json_end(p);
-    sl_cli_raid_list_json(p, r->raids, r->raid_count, names);
+    sl_cli_raid_list_json(p, r->raids, r->raid_count, &keepers);
 }
 
 void sl_cli_checklist_json(struct sl_json_pen *p, const struct sl_setup_report *r)

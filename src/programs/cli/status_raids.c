@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/raid_list.h"
 
 /* ---- raids ---- */
 
@@ -20,29 +21,16 @@ unsigned sl_cli_counted(const struct sl_status *s)
     return count;
 }
 
-void sl_cli_print_raid(struct sl_cli_out *o, const struct sl_status_raid *r, uint32_t here,
-                       unsigned keepers, unsigned need)
+static struct sl_cli_keepers keepers_of(const struct sl_status *s)
 {
-    struct sl_cli_shown name = sl_cli_show(r->name);
-    unsigned taken = (unsigned)__builtin_popcount(r->keepers & here);
-    const char *then = r->left > need    ? _("enough")
-                       : r->left == need ? _("just enough")
-                                         : _("too few");
+    struct sl_cli_keepers k = { .need = s->need, .count = sl_cli_counted(s), .reachable = s->here };
 
-    if (strcmp(r->what, "machine") == 0)
-        sl_cli_sentence(
-            o, _("  seizing this machine would take %u of %u keepers: %u left, %u needed: %s\n"),
-            taken, keepers, r->left, need, then);
-    else
-        sl_cli_sentence(
-            o,
-            strcmp(r->what, "country") == 0
-                ? _("  a raid in country %s would take %u of %u keepers: %u left, %u needed: %s\n")
-            : strcmp(r->what, "operator") == 0
-                ? _("  a raid on the storage provider %s would take %u of %u keepers: %u left, %u "
-                    "needed: %s\n")
-                : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
-            name.text, r->taken, keepers, r->left, need, then);
+    for (unsigned i = 0; i < s->keeper_count; i++) {
+        k.names[i] = s->lines[i].alias;
+        if (strcmp(s->lines[i].kind, "folder") == 0 && !s->lines[i].far)
+            k.disks |= 1u << i;
+    }
+    return k;
 }
 
 /* ---- what to do ---- */
@@ -91,6 +79,19 @@ static bool survives_any(const struct sl_status *s)
     return all;
 }
 
+/* Whether a danger would remain after filling the keepers and carrying disks away. */
+static bool needs_new_keeper(const struct sl_status *s)
+{
+    const struct sl_cli_keepers keepers = keepers_of(s);
+    bool needed = (unsigned)__builtin_popcount(s->here) <= s->need;
+
+    for (unsigned i = 0; i < s->raid_count; i++) {
+        const struct sl_raid_advice advice = sl_cli_raid_advice(&s->raids[i], &keepers);
+        needed |= advice.add + advice.add_on_set > 0;
+    }
+    return needed;
+}
+
 /* What waits here is sent; who lacks something is filled while enough others have it; and where one
  * loss is still too many, there are too few places. */
 static void next_steps(const struct steps *to, const struct sl_status *s)
@@ -106,7 +107,7 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
     for (unsigned i = 0; i < s->keeper_count && s->can_read; i++)
         if (((s->here & ~s->have_all & ~to->distrusted) >> i & 1) != 0 && s->lines[i].waiting == 0)
             step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
-    if (!survives_any(s))
+    if (needs_new_keeper(s))
         step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the administrator"));
 }
 
@@ -158,10 +159,11 @@ static void print_away(struct sl_cli *c, const struct sl_status *s)
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted)
 {
     struct steps to = { c, print_step, &c->out, distrusted };
+    const struct sl_cli_keepers keepers = keepers_of(s);
 
     for (unsigned i = 0; i < s->raid_count; i++)
         if ((s->raids[i].keepers & s->here) != 0) /* nobody can take what is gone */
-            sl_cli_print_raid(&c->out, &s->raids[i], s->here, sl_cli_counted(s), s->need);
+            sl_cli_print_raid(&c->out, &s->raids[i], &keepers);
     sl_cli_sentence(&c->out,
                     s->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
                                 : _("reachable now: %u of %u keepers, %u needed: %s\n"),
@@ -178,37 +180,13 @@ static void write_step(void *who, const char *command, const char *of_whom)
     sl_cli_pen_say(who, NULL, command);
 }
 
-void sl_cli_raid_list_json(struct sl_json_pen *p, const struct sl_status_raid *raids,
-                           unsigned count, const char *const keepers[SL_KEEPERS_MAX])
-{
-    sl_json_array(p, "raids");
-    for (unsigned i = 0; i < count; i++) {
-        const struct sl_status_raid *r = &raids[i];
-        sl_json_object(p, NULL);
-        sl_json_word(p, "what", r->what);
-        sl_cli_pen_name(p, "name", "name64", r->name);
-        sl_json_array(p, "keepers");
-        for (unsigned k = 0; k < SL_KEEPERS_MAX; k++)
-            if ((r->keepers >> k & 1) != 0)
-                sl_cli_pen_say(p, NULL, keepers[k]);
-        sl_json_end(p);
-        sl_json_u64(p, "taken", r->taken);
-        sl_json_u64(p, "left", r->left);
-        sl_json_bool(p, "suffice", r->suffice);
-        sl_json_end(p);
-    }
-    sl_json_end(p);
-}
-
 void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
                        uint32_t distrusted)
 {
     struct steps to = { c, write_step, p, distrusted };
-    const char *names[SL_KEEPERS_MAX] = { NULL };
+    const struct sl_cli_keepers keepers = keepers_of(s);
 
-    for (unsigned k = 0; k < s->keeper_count; k++)
-        names[k] = s->lines[k].alias;
-    sl_cli_raid_list_json(p, s->raids, s->raid_count, names);
+    sl_cli_raid_list_json(p, s->raids, s->raid_count, &keepers);
     sl_json_u64(p, "left", s->left);
     sl_json_array(p, "next");
     next_steps(&to, s);

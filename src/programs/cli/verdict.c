@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "base/message.h"
+#include "base/raid_plan.h"
 #include "cli/output.h"
 
 void sl_cli_order(struct sl_cli_out *o, const struct sl_verdict_line *cards)
@@ -68,11 +69,26 @@ sl_rc sl_cli_order_give(struct sl_cli_out *o, sl_rc rc)
     return rc;
 }
 
+/* How many verified disks must leave, so that a raid here does not take this roll. */
+static unsigned disks_to_move(const struct sl_verdict *v)
+{
+    const unsigned here = v->proved - v->far;
+    const struct sl_raid_facts facts = {
+        .need = v->need, .keepers = v->proved, .taken = here, .movable = here, .left = v->far
+    };
+
+    return v->safe || v->kept ? sl_raid_advise(&facts).move : 0;
+}
+
 void sl_cli_print_margin(struct sl_cli_out *o, const struct sl_verdict *v)
 {
+    const unsigned move = disks_to_move(v);
+
     sl_cli_sentence(o, "  %s\n", v->margin);
     if (v->place[0] != '\0')
         sl_cli_sentence(o, "  %s\n", v->place);
+    if (move > 0)
+        sl_cli_sentence(o, _("  take %u of the verified disks to another place today\n"), move);
     sl_cli_printed(o, v->sentence);
 }
 
@@ -118,6 +134,7 @@ void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v,
     sl_json_u64(p, "proved", v->proved);
     sl_json_u64(p, "may_be_lost", v->may_be_lost);
     sl_json_u64(p, "far", v->far);
+    sl_json_u64(p, "move_disks", disks_to_move(v));
     sl_json_u64(p, "said_disks", v->said_disks);
     sl_cli_pen_unplugged(p, u);
 }

@@ -98,6 +98,7 @@ static const struct web_errand ERRANDS[] = {
     { "repair", WEB_SHARED, { "repair" } },
     { "try-add-keeper", 0, { "keeper", "add", "--dry-run", "--", "{keeper}={disk}" } },
     { "add-keeper", WEB_SHARED, { "keeper", "add", "--", "{keeper}={disk}" } },
+    { "fill-keeper", WEB_SHARED, { "keeper", "fill", "--", "{keeper}" } },
     { "lose-keeper", 0, { "keeper", "lost", "--", "{keeper}" } },
     { "people", 0, { "person", "list" } },
     { "kits", 0, { "kit", "list" } },

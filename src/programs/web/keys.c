@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/raid_plan.h"
 #include "crypto/secret.h"
 #include "crypto/verification_code.h"
 #include "home/home.h"
@@ -127,6 +128,10 @@ unsigned web_keys(const struct web_asked *a)
     sl_json_end(a->pen);
     sl_json_array(a->pen, "drives");
     well &= sl_plugged_folders(w->sl, note_drive, &l, NULL) == SL_OK;
+    sl_json_end(a->pen);
+    sl_json_array(a->pen, "proposed_need"); /* by the number of disks */
+    for (unsigned disks = 0; disks <= SL_KEEPERS_MAX; disks++)
+        sl_json_u64(a->pen, NULL, sl_proposed_need(disks));
     sl_json_end(a->pen);
     return well ? 200 : 503;
 }
