@@ -9,6 +9,7 @@ foreach story, suites : {
   '13-the-command': ['main'],
   '14-completion': ['main'],
   '15-readme': ['main'],
+  '16-three-disks': ['long'],
   '30-rehearse': ['main'],
   '31-film': ['long'],
   '40-recover': ['main'],
