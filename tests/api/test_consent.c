@@ -254,6 +254,20 @@ static void same_id__hides_no_text_and_stops_no_withdrawal(void)
     crew_end(&s.c);
 }
 
+static void reject_advised_key(struct world *w)
+{
+    const char *advice = strstr(w->err.text, "kit believe ");
+    struct sl_kit_decided done;
+    char id[33] = "";
+
+    CHECK(advice != NULL && sscanf(advice, "kit believe %32s", id) == 1);
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_home_at at = world_at(w, "maker");
+    CHECK_EQ(
+        world_finish(w, sl, sl_kit_decide(sl, &at, id, SL_DECISION_REJECT_KEY, &done, &w->err)),
+        SL_OK);
+}
+
 /* TELL-11 */
 static void revoked_key__shadows_nothing(void)
 {
@@ -280,6 +294,9 @@ static void revoked_key__shadows_nothing(void)
     restored_home(&s.c, &s.words, 0);
     CHECK(show(&s, s.id, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
     CHECK(strstr(w->heard, "which is not trusted") != NULL);
+    CHECK_EQ(exported(&s, RESTORED), 0); /* DEED-32 */
+    reject_advised_key(w);
+    plant_sorting(&s, "bob", "2", "");
     CHECK_EQ(exported(&s, RESTORED), 1);
     CHECK(strstr(w->heard, "'bob' withdrew consent for") != NULL);
     CHECK(strstr(w->heard, "does not count because their key is revoked") != NULL);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "format/control_bodies.h"
+#include "format/decision.h"
 #include "format/locker_name.h"
 #include "fuzz/fuzz.h"
 
@@ -25,6 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_view in = { data, size };
     struct sl_locker_deed locker;
     struct sl_locker_name named;
+    struct sl_decision_body decision;
     struct sl_grant_care grant;
     struct sl_grant_body granted;
     struct sl_request_care request;
@@ -52,6 +54,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         must_be(in, &back, sl_revoked_deed_write(&revoked, &back, &err));
     if (sl_believed_deed_read(in, &revoked, &err) == SL_OK)
         must_be(in, &back, sl_believed_deed_write(&revoked, &back, &err));
+    if (sl_decision_read(in, &decision, &err) == SL_OK)
+        must_be(in, &back, sl_decision_write(&decision, &back, &err));
     if (sl_keeper_deed_read(in, &keeper, &err) == SL_OK)
         must_be(in, &back, sl_keeper_deed_write(&keeper, &back, &err));
     if (sl_moved_deed_read(in, &keeper, &err) == SL_OK)

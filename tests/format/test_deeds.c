@@ -3,6 +3,7 @@
  * What people do to lockers: read as written, refused when anything is off.
  */
 #include "deed.h"
+#include "format/decision.h"
 #include "format/internal.h"
 
 static struct sl_buf deed_bytes(size_t kind)
@@ -244,6 +245,28 @@ static void moved__comes_without_words(void)
     CHECK_EQ(out.len, 0);
 }
 
+/* DEED-30 */
+static void decision__refuses_other_lengths_suites_and_types(void)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_SLIP_BYTES);
+    const struct sl_decision_body d = { SL_DECISION_REJECT_UNKNOWN, { 7 }, { 9 } };
+    struct sl_decision_body back = { 0 };
+
+    CHECK_EQ(sl_decision_write(&back, &out, NULL), SL_E_BROKEN);
+    CHECK_EQ(sl_decision_write(&d, &out, NULL), SL_OK);
+    CHECK(out.len == 80 && memcmp(out.at, "SLDECID\n\1\0\0\0\1\0\4\0\7", 17) == 0);
+    CHECK_EQ(sl_buf_put(&out, view_text("x"), NULL), SL_OK);
+    for (size_t len = 0; len <= out.len; len++)
+        CHECK_EQ(sl_decision_read((struct sl_view){ out.at, len }, &back, NULL) == SL_OK,
+                 len == 80);
+    CHECK(back.decision == d.decision && back.key[0] == 7 && back.entry[0] == 9);
+    for (size_t i = 0; i < 16; i++) {
+        out.at[i]++;
+        CHECK(sl_decision_read((struct sl_view){ out.at, 80 }, &back, NULL) != SL_OK);
+        out.at[i]--;
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -255,6 +278,7 @@ int main(void)
         CASE(deed__refuses_each_damaged_field),
         CASE(deed__carries_what_fits_and_nothing_else),
         CASE(revoked__of_800_sessions_fits_a_slip),
+        CASE(decision__refuses_other_lengths_suites_and_types),
         CASE(believed__names_a_session),
         CASE(moved__comes_without_words),
     };

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "format/control_bodies.h"
+#include "format/decision.h"
 #include "format/field_writer.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
@@ -270,6 +271,9 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     case SL_ENTRY_ACCEPTED: return sl_accepted_deed_write(&accepted, out, NULL);
     case SL_ENTRY_REVOKED: return cast_revoked(&c->stranger, NULL, 0, out);
     case SL_ENTRY_BELIEVED: return cast_believed(&c->stranger, &head, 1, out);
+    case SL_ENTRY_DECISION:
+        return sl_decision_write(&(struct sl_decision_body){ .decision = SL_DECISION_REJECT }, out,
+                                 NULL);
     case SL_ENTRY_KEEPER: return sl_keeper_deed_write(&keeper, out, NULL);
     case SL_ENTRY_MOVED: return sl_moved_deed_write(&keeper, out, NULL);
     case SL_ENTRY_RIGHT: return sl_right_deed_write(&right, out, NULL);

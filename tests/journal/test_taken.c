@@ -5,6 +5,7 @@
  * its own, and the maker believes one of them without the others.
  */
 #include "journal/cast.h"
+#include "journal/decisions.h"
 
 /* A kit with two sessions of three entries: one that the maker has seen, one that came later. */
 struct scene {
@@ -264,6 +265,44 @@ static void believed__is_one_roll_and_no_other(void)
     scene_end(&s);
 }
 
+static void decides(struct scene *s, struct sl_writing *by, enum sl_decision decision)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    const struct sl_decision_body d = { .decision = (uint16_t)decision };
+
+    CHECK_EQ(sl_decision_write(&d, &body, NULL), SL_OK);
+    pen_care(&s->c.pen, by, SL_ENTRY_DECISION, sl_buf_view(&body), PEN_ALL);
+}
+
+/* DEED-31, DEED-33 */
+static void unknown_key__has_one_roll_trusted_and_the_rest_rejected(void)
+{
+    const uint8_t hash[SL_SHA256_BYTES] = { 1 };
+    struct sl_writing *rolls[2];
+    struct scene s;
+
+    scene_new(&s);
+    for (size_t i = 0; i < 2; i++) {
+        rolls[i] = pen_author(&s.c.pen, &s.c.stranger);
+        cast_writes(&s.c, rolls[i], SL_ENTRY_OPENED);
+        cast_writes(&s.c, rolls[i], SL_ENTRY_PART);
+    }
+    believes(&s, rolls[0]);
+    cast_writes(&s.c, rolls[0], SL_ENTRY_PART);
+    for (int by_administrator = 0; by_administrator < 2; by_administrator++) {
+        decides(&s, by_administrator ? s.c.pen.maker : rolls[1], SL_DECISION_REJECT_UNKNOWN);
+        SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+        CHECK_EQ(cast_belief(j, rolls[0], 1), SL_TRUST_YES);
+        CHECK_EQ(cast_belief(j, rolls[0], 2), SL_TRUST_REVOKED);
+        CHECK_EQ(cast_belief(j, rolls[1], 1), SL_TRUST_UNKNOWN_AUTHOR);
+        CHECK_EQ(sl_decision_on(j, cast_entry(j, rolls[1], 1), hash),
+                 by_administrator ? SL_REJECTED : SL_UNDECIDED);
+    }
+    sl_writing_free(rolls[0]);
+    sl_writing_free(rolls[1]);
+    scene_end(&s);
+}
+
 /* Whoever has the kit, and even the session's own key, adds nothing to what is believed. */
 static void believed__is_nothing_that_comes_later(void)
 {
@@ -317,6 +356,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(revoked__keeps_what_is_listed_and_nothing_else),
+        CASE(unknown_key__has_one_roll_trusted_and_the_rest_rejected),
         CASE(revoked__adds_up_what_several_entries_list),
         CASE(revoked__believes_nothing_of_another_history),
         CASE(revoked__lets_the_finder_of_a_kit_change_nothing),

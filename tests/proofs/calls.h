@@ -7,6 +7,7 @@
 
 #include "cursor.h"
 #include "format/control_bodies.h"
+#include "format/decision.h"
 #include "format/internal.h"
 #include "format/keep_protocol.h"
 #include "format/pack_header.h"
@@ -34,6 +35,7 @@ DECODER(sl_grant_care_read, struct sl_grant_care)
 DECODER(sl_request_care_read, struct sl_request_care)
 DECODER(sl_answer_care_read, struct sl_answer_care)
 DECODER(sl_revoked_deed_read, struct sl_revoked_deed)
+DECODER(sl_decision_read, struct sl_decision_body)
 DECODER(sl_believed_deed_read, struct sl_revoked_deed)
 DECODER(sl_moved_deed_read, struct sl_keeper_deed)
 DECODER(sl_entry_record_read, struct sl_entry_record)

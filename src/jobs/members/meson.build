@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'decide.c',
   'home_copies.c',
   'home_make.c',
   'identity.c',

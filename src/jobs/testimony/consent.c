@@ -54,6 +54,12 @@ static bool is_limit(const struct sl_told *sorted)
     return sl_telling_word(&sorted->says, "prefix").len > 0;
 }
 
+/* DEED-32: an accepted review by an untrusted key replaces nothing, and allows nothing new. */
+static bool only_restricts(const struct sl_told *sorted)
+{
+    return is_limit(sorted) || sorted->outcome == SL_ACCEPTED;
+}
+
 /* Whoever has seized a kit can write texts: nothing is allowed of one that nobody has spoken about
  * with its author. */
 static unsigned allows(const struct sl_told *sorted)
@@ -100,7 +106,7 @@ static sl_rc collect(const struct sl_told_all *all, const struct sl_told *text,
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
         void *at = ret->at;
-        if (t->entry->trust != SL_TRUST_YES || !sorts(t, text))
+        if ((t->entry->trust != SL_TRUST_YES && t->outcome != SL_ACCEPTED) || !sorts(t, text))
             continue;
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
@@ -156,7 +162,7 @@ sl_rc sl_sortings_current(const struct sl_told_all *all, const struct sl_told *t
 
     SL_TRY(collect(all, text, ret, err));
     for (struct sl_sorting *s = ret->at; s < ret->at + ret->count; s++) {
-        if (is_limit(s->told))
+        if (only_restricts(s->told))
             s->withdraws = true;
         else
             (has_only_a_turn(s) ? replace_by_turn : replace_listed)(ret, s);
@@ -189,7 +195,8 @@ sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struc
         all_name_it &= names_it;
         may &= means_it ? allows(s->told) : 0; /* TELL-10 */
         a->withdrawn |= s->withdraws;
-        if (means_it && !is_limit(s->told) && (shown == NULL || s->in_turn || !shown->in_turn))
+        if (means_it && !only_restricts(s->told) &&
+            (shown == NULL || s->in_turn || !shown->in_turn))
             shown = s;
     }
     if (shown == NULL)
@@ -207,17 +214,64 @@ bool sl_consent_withdraws(const struct sl_account *a, unsigned may)
     return may == 0 || (a->may & ~may) != 0 || (a->withdrawn && may == a->may);
 }
 
+/* ---- withdrawals by revoked and unknown keys (DEED-32) ---- */
+
+/* A colleague may have reviewed the testimony again while this review was still trusted. */
+static bool is_superseded(const struct sl_told_all *all, const struct sl_told *text,
+                          const struct sl_told *review)
+{
+    for (const struct sl_told *t = all->at; t < all->at + all->count; t++)
+        if (t->entry->trust == SL_TRUST_YES && sorts(t, text) &&
+            lists(sl_telling_word(&t->says, "after"), &(struct sl_sorting){ .told = review }))
+            return true;
+    return false;
+}
+
+static const struct sl_told *find_withdrawal(const struct sl_told_all *all,
+                                             const struct sl_account *a, unsigned may,
+                                             enum sl_outcome outcome)
+{
+    for (const struct sl_told *t = all->at; t < all->at + all->count; t++)
+        if (sl_decision_applies(t->entry) && t->outcome == outcome && sorts(t, a->told) &&
+            (a->may & may & ~allows(t)) != 0 && !is_superseded(all, a->told, t))
+            return t;
+    return NULL;
+}
+
+static const char *writer_of(const struct sl_told *t)
+{
+    return t->entry->says->by.role != 0 ? t->entry->says->by.alias : _("unknown key");
+}
+
+sl_rc sl_consent_decided(const struct sl_told_all *all, const struct sl_account *a, unsigned may,
+                         struct sl_err *err)
+{
+    const struct sl_told *t = find_withdrawal(all, a, may, SL_UNDECIDED);
+    char id[SL_DECISION_ID_DIGITS + 1];
+
+    if (t == NULL)
+        return SL_OK;
+    sl_decision_id(t->entry->says->hash, id);
+    return sl_fail_kind(
+        err,
+        sl_fail(err, SL_E_REFUSED,
+                _("testimony %.12s cannot be exported: '%s' withdrew consent, with a key that is "
+                  "no longer trusted\n"
+                  "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
+                  "kit believe %s\n"
+                  "  if a thief wrote it, add --reject, or --reject-all for all work of that key"),
+                (const char *)a->told->id.at, sl_show(writer_of(t)).text, id),
+        "undecided");
+}
+
 void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct sl_account *a)
 {
-    for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
-        const struct sl_entry_says *entry = t->entry->says;
-        if (t->entry->trust != SL_TRUST_REVOKED || !sorts(t, a->told) || (a->may & ~allows(t)) == 0)
-            continue;
+    const struct sl_told *t = find_withdrawal(all, a, SL_MAY_ALL, SL_REJECTED);
+
+    if (t != NULL)
         sl_tell(sl, SL_SAY_WARNING,
                 _("'%s' withdrew consent for testimony %.12s, but this does not count because "
                   "their key is revoked\n"
                   "  ask the author before you pass this testimony on"),
-                sl_show(entry->by.alias).text, (const char *)a->told->id.at);
-        return;
-    }
+                sl_show(writer_of(t)).text, (const char *)a->told->id.at);
 }

@@ -42,6 +42,10 @@ unsigned sl_may_of(const char *list);
 /* Whether setting the testimony's consent to `may` is a withdrawal. */
 bool sl_consent_withdraws(const struct sl_account *a, unsigned may);
 
-/* Warn if a revoked person's review would withdraw some of the testimony's consent. That review
- * does not count, but its writer may have heard the author refuse before the key was revoked. */
+/* SL_E_REFUSED, with advice: a revoked or unknown key withdrew some of the consent `may`, and the
+ * administrator has not decided whether that counts. */
+sl_rc sl_consent_decided(const struct sl_told_all *all, const struct sl_account *a, unsigned may,
+                         struct sl_err *err);
+/* Warn if such a withdrawal was rejected: the administrator may have rejected all work of its key
+ * without seeing it. */
 void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct sl_account *a);

@@ -60,6 +60,14 @@ static bool is_allowed(const struct exporting *e, const struct sl_account *a)
            (a->may & (e->job->court ? SL_MAY_COURT : SL_MAY_FUND)) != 0;
 }
 
+static sl_rc check_decided(const struct exporting *e, const struct sl_account *a,
+                           struct sl_err *err)
+{
+    const unsigned fund = SL_MAY_FUND | (e->job->files ? SL_MAY_FILES : 0u);
+
+    return sl_consent_decided(&e->archive.all, a, e->job->court ? SL_MAY_COURT : fund, err);
+}
+
 static bool is_chosen(const struct exporting *e, const struct sl_account *a)
 {
     for (size_t i = 0; i < e->count; i++)
@@ -85,9 +93,34 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
                         "or the press to see it\n"
                         "  ask the author, then record the answer: safelight record sort %s"),
                 job->ids[i], job->ids[i]);
+        SL_TRY(check_decided(e, a, err));
         if (!is_chosen(e, a))
             e->chosen[e->count++].account = a;
     }
+    return SL_OK;
+}
+
+/* Each undecided withdrawal causes a warning. If nothing is left, the first one is the error. */
+static sl_rc choose_allowed(struct exporting *e, struct sl_err *err)
+{
+    const struct sl_accounts *all = &e->archive.accounts;
+    const struct sl_account *first = NULL;
+    struct sl_err why = { 0 };
+
+    for (const struct sl_account *a = all->at; a < all->at + all->count; a++) {
+        if (!is_allowed(e, a))
+            continue;
+        if (check_decided(e, a, &why) == SL_OK)
+            e->chosen[e->count++].account = a;
+        else if (first == NULL)
+            first = a;
+        else
+            sl_tell(e->sl, SL_SAY_WARNING, "%s", why.text);
+    }
+    if (first != NULL && e->count == 0)
+        return check_decided(e, first, err);
+    if (first != NULL && check_decided(e, first, &why) != SL_OK)
+        sl_tell(e->sl, SL_SAY_WARNING, "%s", why.text);
     return SL_OK;
 }
 
@@ -103,9 +136,7 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
         sl_tell(e->sl, SL_SAY_WARNING,
                 _("some testimonies cannot be read in this key folder, and are not exported\n"
                   "  to see which lockers are locked: safelight locker list"));
-    for (size_t i = 0; i < all->count; i++)
-        if (is_allowed(e, &all->at[i]))
-            e->chosen[e->count++].account = &all->at[i];
+    SL_TRY(choose_allowed(e, err));
     e->ret->left_out = (unsigned)(all->count - e->count);
     if (e->count > 0)
         return SL_OK;

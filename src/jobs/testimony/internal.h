@@ -11,6 +11,7 @@
 #include "context/production.h"
 #include "crypto/derive.h"
 #include "format/testimony.h"
+#include "journal/decisions.h"
 #include "testimony/timestamps.h"
 
 #define SL_ID_DIGITS_LEAST 6u   /* minimum digits of an id that select a testimony */
@@ -101,6 +102,7 @@ struct sl_told { /* one TELLING entry that this home can decrypt */
     const struct sl_journal_entry *entry;
     int locker;
     bool own_key; /* it belongs to a statement, whose "locker" is a key that the trustees unlock */
+    enum sl_outcome outcome; /* if its author is revoked or unknown */
     struct sl_buf body;
     struct sl_telling says;
     struct sl_view id, about, what;      /* values of its header fields */

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "context/testimony_author.h"
 #include "context/testimony_keys.h"
+#include "testimony/consent.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
 
@@ -43,11 +44,14 @@ sl_rc sl_archive_open(struct sl *sl, const struct sl_home_at *at, struct sl_arch
                          &ret->dates, err);
 }
 
-static sl_rc show_one(const struct sl_archive *a, const struct sl_account *one,
+static sl_rc show_one(struct sl *sl, const struct sl_archive *a, const struct sl_account *one,
                       sl_record_each *each, void *who, struct sl_err *err)
 {
     SL_AUTO_CLEAR(shown_account) shown = { 0 };
+    struct sl_err why = { 0 };
 
+    if (sl_consent_decided(&a->all, one, SL_MAY_ALL, &why) != SL_OK)
+        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
     SL_TRY(sl_account_show(a, one, &shown, err));
     return each(who, &shown.line, err);
 }
@@ -82,7 +86,7 @@ sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each 
     *shut = 0;
     SL_TRY(sl_archive_open(sl, at, &a, err));
     for (size_t i = 0; i < a.accounts.count; i++)
-        SL_TRY(show_one(&a, &a.accounts.at[i], each, who, err));
+        SL_TRY(show_one(sl, &a, &a.accounts.at[i], each, who, err));
     *shut = a.all.shut;
     return tell_statements(sl, &a, err);
 }
@@ -113,6 +117,6 @@ sl_rc sl_record_show(struct sl *sl, const struct sl_home_at *at, const char *id,
 
     SL_TRY(sl_archive_open(sl, at, &a, err));
     SL_TRY(sl_accounts_find(sl, &a.accounts, id, &one, err));
-    SL_TRY(show_one(&a, one, each, who, err));
+    SL_TRY(show_one(sl, &a, one, each, who, err));
     return out != NULL ? fetch_all(sl, &a, one, out, err) : SL_OK;
 }

@@ -78,6 +78,7 @@ static sl_rc read_one(struct sl_vault_open *o, struct sl_journal *j,
     ret->about = sl_telling_word(&ret->says, "about");
     ret->what = sl_telling_word(&ret->says, "what");
     ret->entry = e;
+    ret->outcome = sl_decision_applies(e) ? sl_decision_on(j, e, e->says->hash) : SL_UNDECIDED;
     ret->locker = locker_of(o->vault, by);
     ret->own_key = has_own_key(j, e, ret->locker);
     ret->body = body;

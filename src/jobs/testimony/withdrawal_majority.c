@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/unsent_entries.h"
+#include "members/trusted_entries.h"
 
 #define REASON_TEXT 512u
 
@@ -48,6 +49,22 @@ static void name_silent(struct sl *sl, const struct sl_journal *j)
                     j->keepers[i].info->alias, j->keepers[i].trouble);
 }
 
+/* Untrusted entries are never counted as missing, but the decision proves that this one exists. */
+static bool misses_accepted_withdrawal(const struct sl_archive *a)
+{
+    const struct sl_words *present = &a->all.entries;
+    const struct sl_journal_entry *d = NULL;
+
+    while ((d = sl_believed(a->journal, SL_ENTRY_DECISION, d)) != NULL) {
+        bool missing = d->says->decision == SL_DECISION_ACCEPT;
+        for (size_t i = 0; missing && i < present->count; i++)
+            missing = !sl_same(present->says[i].hash, d->says->request, SL_SHA256_BYTES);
+        if (missing)
+            return true;
+    }
+    return false;
+}
+
 /* Why a withdrawal may be unseen, with the remedy; empty if none can be. */
 static sl_rc find_gap(struct sl_archive *a, const struct sl_coverage *c, char ret[REASON_TEXT],
                       struct sl_err *err)
@@ -72,7 +89,7 @@ static sl_rc find_gap(struct sl_archive *a, const struct sl_coverage *c, char re
     else if (unsent)
         reason = _("this key folder has unsent journal entries that no reachable keeper has\n"
                    "  run 'safelight send' first");
-    else if (a->journal->missing > 0)
+    else if (a->journal->missing > 0 || misses_accepted_withdrawal(a))
         reason = _("some journal entries are known to exist, but no reachable keeper has them\n"
                    "  connect the other keepers");
     else if (a->all.unreadable > 0)

@@ -98,7 +98,8 @@ static bool is_word(const struct sl_journal *j, const struct sl_journal_entry *e
     if (e->kind == SL_ENTRY_REVOKED)
         return sl_journal_role_of(j, e->says->to, alias) != SL_ROLE_MAKER;
     return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_BELIEVED ||
-           e->kind == SL_ENTRY_KEEPER || e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
+           e->kind == SL_ENTRY_DECISION || e->kind == SL_ENTRY_KEEPER ||
+           e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
 }
 
 /* The run of a word's session begins with it, unless an earlier one is known. */
@@ -208,6 +209,11 @@ static void tell_word(const struct settling *s, const struct sl_journal_entry *e
              sl_moved_deed_read(sl_buf_view(&care), &keeper, NULL) == SL_OK)
         add_line(run, _("changes the location of the keeper '%s'\n"),
                  sl_show(keeper.keeper.alias).text);
+    else if (e->kind == SL_ENTRY_DECISION)
+        add_line(run, "%s",
+                 e->says->decision == SL_DECISION_ACCEPT
+                     ? _("accepts a withdrawal of consent by a revoked or unknown key\n")
+                     : _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
     else if (e->kind == SL_ENTRY_LOCKER)
         add_line(run, "%s", _("creates a locker\n"));
 }

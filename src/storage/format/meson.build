@@ -3,6 +3,7 @@ sources = files(
   'bodies.c',
   'contact.c',
   'control_bodies.c',
+  'decision.c',
   'entry.c',
   'field_writer.c',
   'heads.c',

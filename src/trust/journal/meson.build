@@ -11,6 +11,7 @@ sources = files(
   'cache_row.c',
   'check_in.c',
   'control_entries.c',
+  'decisions.c',
   'duplicate_names.c',
   'entry.c',
   'fetch_ahead.c',

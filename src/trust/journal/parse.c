@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "format/control_bodies.h"
+#include "format/decision.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
 #include "format/timestamps.h"
@@ -305,7 +306,7 @@ static sl_rc note_taken(struct journal_tables *t, const struct sl_revoked_deed *
 }
 
 static sl_rc note_kept(struct journal_tables *t, const struct sl_revoked_deed *d, struct word word,
-                       struct sl_err *err)
+                       bool chosen, struct sl_err *err)
 {
     void *kept = t->kept;
 
@@ -313,7 +314,9 @@ static sl_rc note_kept(struct journal_tables *t, const struct sl_revoked_deed *d
         SL_TRY(sl_grow(&kept, t->kept_count, &t->kept_room, sizeof *t->kept, err));
         t->kept = kept;
         struct kept_back *k = &t->kept[t->kept_count++];
-        *k = (struct kept_back){ .word = word, .head.number = d->sessions[i].entries };
+        *k = (struct kept_back){ .word = word,
+                                 .head.number = d->sessions[i].entries,
+                                 .chosen = chosen };
         memcpy(k->key, d->key, sizeof k->key);
         memcpy(k->head.session, d->sessions[i].session, sizeof k->head.session);
         memcpy(k->head.hash, d->sessions[i].hash, sizeof k->head.hash);
@@ -333,10 +336,21 @@ static sl_rc read_revoked(struct reading *r, struct sl_err *err)
     if (rc == SL_OK && is_makers(r) && takes)
         rc = note_taken(r->j->told, d, word_of(r), err);
     if (rc == SL_OK)
-        rc =
-            is_makers(r) ? note_kept(r->j->told, d, word_of(r), err) : wait_for_appointment(r, err);
+        rc = is_makers(r) ? note_kept(r->j->told, d, word_of(r), !takes, err)
+                          : wait_for_appointment(r, err);
     free(d);
     return rc;
+}
+
+static sl_rc read_decision(struct reading *r, struct sl_err *err)
+{
+    struct sl_decision_body d;
+
+    SL_TRY(sl_decision_read(r->care, &d, err));
+    r->says->decision = (uint8_t)d.decision;
+    memcpy(r->says->to, d.key, sizeof r->says->to);
+    memcpy(r->says->request, d.entry, sizeof r->says->request);
+    return SL_OK;
 }
 
 /* Only judged: whoever may take it up asks for the body again (context/credentials.h,
@@ -526,6 +540,7 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_SAID] = read_said,
         [SL_ENTRY_ALIVE] = read_alive,
         [SL_ENTRY_BELIEVED] = read_revoked,
+        [SL_ENTRY_DECISION] = read_decision,
         [SL_ENTRY_RIGHT] = read_right,
         [SL_ENTRY_MOVED] = read_keeper,
         [SL_ENTRY_WAY_BACK] = read_way_back,

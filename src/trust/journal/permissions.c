@@ -62,6 +62,12 @@ static sl_rc keep_one(struct sl_journal *j, const struct kept_back *k, struct sl
 {
     bool holds = false;
 
+    if (s.role == 0 && k->chosen) { /* DEED-33: this one session counts as a revoked kit's */
+        s.role = SL_ROLE_CAPTURE;
+        s.revoked = true;
+        s.believed = !s.convicted;
+        s.believed_below = 0;
+    }
     if (s.revoked && sl_journal_same_key(k->key, s.explained.author) &&
         k->head.number > s.believed_below)
         SL_TRY(is_the_one(j, s.index, &k->head, &holds, err));

@@ -68,7 +68,8 @@ static bool has_parts(const struct sl_journal *j, size_t session)
 static size_t run_after(const struct sl_journal *j, size_t session)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_session_at(j, i).goes_on && sl_session_at(j, i).revoked && !has_parts(j, i) &&
+        if (sl_session_at(j, i).goes_on &&
+            (sl_session_at(j, i).revoked || sl_session_at(j, i).role == 0) && !has_parts(j, i) &&
             sl_journal_session_before(j, i) == session)
             return i;
     return j->session_count;

@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight kit believe`: the administrator accepts or rejects a roll, or a withdrawal of consent,
+ * that was written with a revoked or unknown key. A roll is accepted in a BELIEVED entry, and all
+ * else is decided in a DECISION entry.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hex.h"
+#include "base/message.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
+#include "format/decision.h"
+#include "journal/decisions.h"
+
+static sl_rc find_entry(const struct sl_journal *j, const char *id, sl_kind_set kinds,
+                        struct sl_journal_entry *ret, uint8_t hash[SL_SHA256_BYTES],
+                        struct sl_err *err)
+{
+    const size_t len = strlen(id);
+    char own[SL_ENTRY_ID_TEXT];
+
+    if (len < SL_DECISION_ID_DIGITS || len >= SL_ENTRY_ID_TEXT ||
+        strspn(id, "0123456789abcdef") != len)
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is not the id of a roll to trust: give %u or more characters, as "
+                         "safelight status shows them"),
+                       sl_show(id).text, SL_DECISION_ID_DIGITS);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (!sl_entry_kind_known(e.kind) || (kinds >> e.kind & 1) == 0)
+            continue;
+        SL_TRY(sl_journal_hash(j, &e, hash, err));
+        sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, own);
+        if (memcmp(own, id, len) != 0)
+            continue;
+        *ret = e;
+        return SL_OK;
+    }
+    SL_TRY(sl_journal_sound(j, err));
+    return sl_fail(
+        err, SL_E_MISSING,
+        _("no reachable keeper has a roll with the id '%s', or such a withdrawal of consent\n"
+          "  see: safelight status"),
+        id);
+}
+
+static sl_rc check_roll(const struct sl_journal_entry *e, struct sl_err *err)
+{
+    if (sl_decision_applies(e))
+        return SL_OK;
+    return sl_fail(err, SL_E_REFUSED,
+                   e->trust == SL_TRUST_YES
+                       ? _("this roll is already trusted")
+                       : _("this roll cannot be accepted: its journal entry is invalid, or its "
+                           "author was not allowed to offload\n"
+                           "  see: safelight entry list"));
+}
+
+static sl_rc check_withdrawal(const struct sl_journal *j, const struct sl_journal_entry *e,
+                              const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+{
+    if (!sl_decision_applies(e) || sl_session_at(j, e->session).role == SL_ROLE_CAPTURE)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("there is nothing to decide: this entry is not a withdrawal of consent by "
+                         "a revoked or unknown key"));
+    if (sl_decision_on(j, e, hash) == SL_ACCEPTED)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this withdrawal of consent is already accepted\n"
+                         "  if the witness consents again, record that: safelight record sort ID"));
+    return SL_OK;
+}
+
+static sl_rc encode_trusted_roll(const struct sl_journal *j, const struct sl_journal_entry *last,
+                                 struct sl_buf *body, uint64_t *sessions, struct sl_err *err)
+{
+    struct sl_revoked_deed *deed = calloc(1, sizeof *deed); /* some 56 KiB */
+
+    SL_TRY(sl_have(deed, err));
+    sl_rc rc = sl_journal_believable(j, last, deed, err);
+    if (rc == SL_OK)
+        rc = sl_believed_deed_write(deed, body, err);
+    *sessions = deed->count;
+    free(deed);
+    return rc;
+}
+
+static sl_rc decide(struct sl *sl, const struct sl_home_at *at, const char *id, sl_kind_set kinds,
+                    enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    struct sl_decision_body d = { .decision = (uint16_t)decision };
+    struct sl_journal_entry e = { 0 };
+
+    *ret = (struct sl_kit_decided){ 0 };
+    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
+    SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
+    SL_TRY(sl_vault_is_maker(open.vault, err)); /* the journal may have ended that role */
+    if (decision != SL_DECISION_REJECT_UNKNOWN) {
+        SL_TRY(find_entry(j, id, kinds, &e, d.entry, err));
+        const struct sl_journal_session s = sl_session_at(j, e.session);
+        SL_TRY(sl_journal_sound(j, err));
+        ret->withdrawal = e.kind == SL_ENTRY_TELLING;
+        SL_TRY(ret->withdrawal ? check_withdrawal(j, &e, d.entry, err) : check_roll(&e, err));
+        memcpy(d.key, s.explained.author, sizeof d.key);
+        (void)snprintf(ret->work.author, sizeof ret->work.author, "%s", s.author);
+        ret->work.claimed = e.claimed;
+    }
+    const bool trusts_roll = decision == SL_DECISION_ACCEPT && !ret->withdrawal;
+    SL_TRY(trusts_roll ? encode_trusted_roll(j, &e, &body, &ret->work.sessions, err)
+                       : sl_decision_write(&d, &body, err));
+    const struct sl_saying says = { .kind = trusts_roll ? SL_ENTRY_BELIEVED : SL_ENTRY_DECISION,
+                                    .care = sl_buf_view(&body) };
+    return sl_scribe_once(sl, &open, j, &says, 1, err);
+}
+
+sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
+                    enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err)
+{
+    return decide(sl, at, entry, SL_KIND(PART) | SL_KIND(TELLING), decision, ret, err);
+}
+
+sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
+                          struct sl_kit_believed *ret, struct sl_err *err)
+{
+    struct sl_kit_decided done;
+
+    const sl_rc rc = decide(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
+    *ret = done.work;
+    return rc;
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Applies the trusted DECISION entries to an entry or a roll (DEED-31).
+ */
+#include "journal/decisions.h"
+
+#include <string.h>
+
+#include "base/hex.h"
+#include "journal/internal.h"
+
+bool sl_decision_applies(const struct sl_journal_entry *e)
+{
+    return !e->malformed && (e->trust == SL_TRUST_REVOKED || e->trust == SL_TRUST_UNKNOWN_AUTHOR);
+}
+
+enum sl_outcome sl_decision_on(const struct sl_journal *j, const struct sl_journal_entry *e,
+                               const uint8_t hash[SL_SHA256_BYTES])
+{
+    const struct sl_journal_session s = sl_session_at(j, e->session);
+    bool rejected = false;
+
+    for (size_t i = 0; i < j->words.count; i++) {
+        const struct sl_journal_entry *d = &j->words.at[i];
+        if (d->kind != SL_ENTRY_DECISION || d->trust != SL_TRUST_YES)
+            continue;
+        const enum sl_decision decision = d->says->decision;
+        const bool named = memcmp(d->says->request, hash, SL_SHA256_BYTES) == 0;
+        if (decision == SL_DECISION_ACCEPT && named && e->kind == SL_ENTRY_TELLING)
+            return SL_ACCEPTED;
+        rejected |= decision == SL_DECISION_REJECT && named;
+        rejected |= decision == SL_DECISION_REJECT_KEY &&
+                    sl_journal_same_key(d->says->to, s.explained.author);
+        rejected |= decision == SL_DECISION_REJECT_UNKNOWN && s.role == 0;
+    }
+    return rejected ? SL_REJECTED : SL_UNDECIDED;
+}
+
+void sl_decision_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECISION_ID_DIGITS + 1])
+{
+    sl_hex_write((struct sl_view){ hash, SL_DECISION_ID_DIGITS / 2 }, ret);
+    ret[SL_DECISION_ID_DIGITS] = '\0';
+}
+
+static void judge_part(const struct sl_journal *j, struct sl_journal_entry part,
+                       const uint8_t hash[SL_SHA256_BYTES], struct sl_roll_decision *ret)
+{
+    ret->part = part;
+    ret->rejected = sl_decision_on(j, &part, hash) == SL_REJECTED;
+    sl_decision_id(hash, ret->id);
+}
+
+sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll,
+                          struct sl_roll_decision *ret, struct sl_err *err)
+{
+    struct sl_roll_decision found = { 0 };
+
+    if (roll->part_count > 0)
+        judge_part(j, sl_roll_part(j, roll, roll->part_count - 1), roll->last, &found);
+    for (size_t i = 0; roll->part_count == 0 && !found.rejected && i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        struct sl_part_says says;
+        if (e.kind != SL_ENTRY_PART || !e.readable || !sl_decision_applies(&e))
+            continue;
+        SL_TRY(sl_journal_part_says(j, &e, &says, err));
+        if (sl_id_same(&says.body.roll, &roll->id))
+            judge_part(j, e, says.hash, &found);
+    }
+    SL_TRY(sl_journal_sound(j, err));
+    *ret = found;
+    return SL_OK;
+}
+
+sl_rc sl_undecided_rolls(const struct sl_journal *j, uint64_t *count, size_t *first,
+                         struct sl_err *err)
+{
+    *count = 0;
+    for (size_t i = sl_journal_believed_rolls(j); i < sl_journal_all_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        struct sl_roll_decision d;
+        SL_TRY(sl_decision_on_roll(j, &roll, &d, err));
+        if (!d.rejected && ++*count == 1)
+            *first = i;
+    }
+    return SL_OK;
+}
