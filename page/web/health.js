@@ -9,7 +9,7 @@
    chooseKey, digits, draw, go, heading, hear, itSaid, listed, locale, make, moment, named,
    noteOldKits, oldKitsWarning, post, progressOf, readers, replaceDisk, run, say, show, soft,
    stopButton, timeLeft, trouble, unlock, unmountedDisks, updateDisk, warning, whatFailed, within,
-   world */
+   world, question */
 /* exported startJob */
 
 const LEVELS = ["good", "unknown", "weak", "damaged", "disputed"]; // from best to worst
@@ -34,6 +34,9 @@ function reasonWords(health) {
         return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
             health.may_be_lost, health.keepers,
             calendars(new Date(health.verified_since * 1000), {})[0]);
+    if (health.entry)
+        return say(_("The roll %s was written with a revoked or unknown key, and is not repaired."),
+            health.roll);
     if (health.level === "unknown")
         return say(_("%s percent was not verified with this key in the last 12 months."),
             health.unverified_percent);
@@ -60,6 +63,13 @@ function nextWords(health) {
             : _("Try to save this roll to a disk, and back up what you get again."),
         "restore": _("Save this roll to a disk. That shows which keeper has the altered copy."),
         "mark-lost": say(_("The keeper %s has the altered copy. Replace it."), health.keeper),
+        "fill": say(_("Bring the keeper %s up to date."), health.keeper),
+        "fix-keeper": say(health.obstacle === "credentials"
+            ? _("This key may not write to the keeper %s. Ask the administrator to repair it.")
+            : _("The keeper %s cannot store anything. Free some space on it, or replace it."),
+        health.keeper),
+        "give-up": _("This backup was never finished. Back up the card again."),
+        "decide": _("Ask the crew whether this roll is theirs. The administrator then decides."),
     };
     return words[health.next];
 }
@@ -69,7 +79,8 @@ function healthBanner(health) {
     const next = nextWords(health);
     const urgent = LEVELS.indexOf(health.level) >= LEVELS.indexOf("damaged");
     return make(urgent ? "div tape" : health.level === "good" ? "div box" : "div warning",
-        { id: "health", "data-level": health.level }, heading(levelWords(health)),
+        { id: "health", "data-level": health.level },
+        heading(health.entry ? _("A roll needs a decision") : levelWords(health)),
         big(reasonWords(health)),
         health.rolls > 1 && make("p", {}, say(_("Rolls affected: %s."), health.rolls)),
         next && big(make("b", {}, next)));
@@ -180,6 +191,42 @@ function jobBox(one) {
 
 // ---- the screen ----
 
+/**
+ * None of these steps deletes anything, but each hides a warning, so the user confirms it.
+ * @param {string} errand
+ * @param {() => string} label
+ * @param {Told} health
+ * @param {Told} key
+ */
+async function settleRoll(errand, label, health, key) {
+    if (!await question("settle-roll", (done) => [heading(named(health.roll)),
+        warning(errand === "trust-roll" ? _("This cannot be undone. Nothing has been changed yet.")
+            : _("Nothing is deleted, but the film's health will no longer count this roll.")),
+        button("yes", label(), () => done(true), "main"),
+        button("no", _("No: cancel"), () => done(false))]))
+        return;
+    moment();
+    const answer = await run(errand, { id: health.entry || health.number }, key);
+    if (answer.exit !== 0)
+        await trouble(() => _("The work was not finished"), answer);
+}
+
+/**
+ * @param {Told} health
+ * @param {Told} key
+ * @returns {any[]}
+ */
+function rollButtons(health, key) {
+    const offer = (/** @type {string} */ errand, /** @type {() => string} */ label) =>
+        button(errand, label(),
+            () => settleRoll(errand, label, health, key).then(() => go(theHealth, key)));
+    if (health.next === "decide")
+        return [health.restorable && offer("trust-roll", () => _("Trust this roll")),
+            offer("reject-roll", () => _("Reject this roll"))];
+    return [["send", "give-up", "salvage"].includes(health.next) && health.number !== "" &&
+        offer("give-up-roll", () => _("Give up this roll"))];
+}
+
 function lastEndedJob() {
     return Math.max(0, ...healthJobs().filter((one) => one.ended).map((one) => one.run));
 }
@@ -202,10 +249,12 @@ function healthView(seen, key) {
         away.length > 0 &&
             [warning(awayWords(away.map((/** @type {Told} */ one) => one.name))), unmountedDisks()],
         make("div", { id: "actions" }, jobs.every((one) => one.ended) && [
+            rollButtons(status.health, key),
             button("repair", _("Verify and repair"), () => startJob("repair", {}, key)
                 .then(() => show("health", () => healthView(seen, key))),
             next === "repair" ? "main" : ""),
-            button("update-disk", _("Update a disk"), () => then(updateDisk(key))),
+            button("update-disk", _("Update a disk"), () => then(updateDisk(key)),
+                next === "fill" ? "main" : ""),
             button("replace", _("Replace or add a disk"), () => then(replaceDisk(status, key)),
                 ["add-keeper", "mark-lost"].includes(next) ? "main" : ""),
             !world.noRemoteKeepers && button("add-server", _("Add a keeper on the internet"),

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight repair`: runs the repair, and then judges the production's health.
+ * `safelight repair`: sends the spool, runs the repair, and then judges the production's health.
  */
 #include "audit/repair.h"
+
+#include <stdio.h>
 
 #include "api/health.h"
 #include "base/message.h"
 #include "context/production.h"
+#include "home/lost_keepers.h"
 #include "home/seen_folder.h"
 #include "transfer/findings.h"
+#include "transfer/upload.h"
 
 /* Two runs would read everything twice, and use up two names for each damaged entry. A home that
  * cannot be written still repairs, and warns when it cannot save its findings. */
@@ -28,8 +32,7 @@ static sl_rc run_alone(const struct sl_vault_open *o, struct sl_seen_folder *loc
 
 /* An old disk may turn up. A roll that is whole again must count again, or its next damage would
  * go unreported. */
-static sl_rc take_back_rolls(struct sl *sl, struct sl_survey *survey, struct sl_health *health,
-                             struct sl_err *err)
+static sl_rc take_back_rolls(struct sl *sl, const struct sl_survey *survey, struct sl_err *err)
 {
     const struct sl_journal *j = survey->journal;
 
@@ -40,7 +43,7 @@ static sl_rc take_back_rolls(struct sl *sl, struct sl_survey *survey, struct sl_
         if (!sl_findings_given_up(j->findings, item))
             continue;
         SL_TRY(sl_survey_roll(survey, &roll, &found, err));
-        if (found.level != SL_HEALTH_GOOD)
+        if (found.given_up)
             continue;
         SL_TRY(sl_findings_give_up(j->findings, item, false, err));
         sl_tell(sl, SL_SAY_INFO,
@@ -49,7 +52,7 @@ static sl_rc take_back_rolls(struct sl *sl, struct sl_survey *survey, struct sl_
                 roll.number);
     }
     sl_findings_save_or_warn(j->findings);
-    return sl_survey_production(survey, health, err);
+    return SL_OK;
 }
 
 /* Likewise, entries that have come back must not hide the loss of others. */
@@ -64,17 +67,72 @@ static sl_rc take_back_entries(const struct sl_survey *survey, struct sl_err *er
     return SL_OK;
 }
 
-/* Another repair would meet the same obstacle, so it is no next step. */
-static void correct_next_step(struct sl_repaired *r)
+/* Returns the reachable keepers for which the spool has anything. */
+static sl_rc find_waiting(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t *ret,
+                          struct sl_err *err)
 {
-    if (r->health.level != SL_HEALTH_WEAK || r->health.next != SL_STEP_REPAIR)
-        return;
+    SL_AUTO_FREE(spool) *spool = NULL;
+
+    *ret = 0;
+    if (sl_spool_open(o->home, o->vault, &spool, NULL) != SL_OK) /* see run_alone() */
+        return SL_OK;
+    SL_TRY(sl_spool_keepers(spool, o->vault, ret, err));
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].away || sl_vault_lost(o->vault, i))
+            *ret &= ~(1u << i);
+    return SL_OK;
+}
+
+/* REPAIR-1: the spool may have the only copy of a shard, and its copies need no confirmation. The
+ * journal is loaded again afterwards, because the spool holds entries too. */
+static sl_rc send_spool(struct sl *sl, const struct sl_repair *job, struct sl_vault_open *o,
+                        struct sl_journal **j, struct sl_repaired *ret, struct sl_err *err)
+{
+    struct sl_sent sent = { 0 };
+    struct sl_err why = { 0 };
+    uint32_t waiting = 0;
+
+    SL_TRY(find_waiting(o, *j, &waiting, err));
+    if (waiting == 0)
+        return SL_OK;
+    const struct sl_sending_in in = { .os = sl_os_of(sl),
+                                      .voice = &o->voice,
+                                      .home = o->home,
+                                      .vault = o->vault,
+                                      .one_thread = job->one_thread || job->at.one_thread,
+                                      .low_memory = job->at.low_memory,
+                                      .skipped = ~waiting };
+    sl_journal_free(SL_TAKE(*j));
+    const sl_rc rc = sl_send_waiting(&in, &sent, &why);
+    SL_TRY(sl_go_on(sl, err));
+    if (rc != SL_OK) /* REPAIR-9 */
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the data that waits in this key folder could not be sent: %s"), why.text);
+    ret->sent_objects = sent.objects;
+    return sl_vault_journal_within(sl, o, false, SL_PATIENCE_ANSWER, j, err);
+}
+
+/* REPAIR-11: another repair would meet the same obstacles, so `status` has to know them. */
+static sl_rc record_obstacles(const struct sl_vault_open *o, const struct sl_journal *j,
+                              struct sl_repaired *r, struct sl_err *err)
+{
+    uint32_t waiting = 0;
+
+    SL_TRY(find_waiting(o, j, &waiting, err));
     for (unsigned i = 0; i < r->keeper_count; i++) {
-        if (r->keepers[i].obstacle == SL_OBSTACLE_NAMES)
-            r->health.next = SL_STEP_ADD_KEEPER;
-        else if (r->keepers[i].obstacle != SL_OBSTACLE_NONE && r->health.next == SL_STEP_REPAIR)
-            r->health.next = SL_STEP_NONE;
+        struct sl_repaired_keeper *k = &r->keepers[i];
+        if (k->away || k->lost)
+            continue;
+        if (k->obstacle == SL_OBSTACLE_NONE && (waiting >> i & 1) != 0 &&
+            k->missing_shards > k->rebuilt_shards) {
+            k->obstacle = SL_OBSTACLE_STORAGE;
+            (void)snprintf(k->trouble, sizeof k->trouble, "%s",
+                           _("it did not take the data that waits in this key folder"));
+        }
+        sl_findings_set_obstacle(j->findings, i, k->obstacle);
     }
+    sl_findings_save_or_warn(j->findings);
+    return SL_OK;
 }
 
 static sl_rc judge(const struct sl_repaired *r, struct sl_err *err)
@@ -106,6 +164,8 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
         SL_TRY(run_alone(&open, &lock, err));
     /* Not sl_vault_journal(), which forwards entries without comparing their copies. */
     SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
+    if (!job->dry_run)
+        SL_TRY(send_spool(sl, job, &open, &j, ret, err));
     const struct sl_care_in in = { .os = sl_os_of(sl),
                                    .voice = &open.voice,
                                    .home = open.home,
@@ -114,12 +174,14 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
                                    .one_thread = job->one_thread,
                                    .low_memory = job->at.low_memory };
     SL_TRY(sl_care_repair(&in, job, ret, err));
-    SL_TRY(sl_health_look(&open, j, true, &survey, &ret->health, err));
-    if (ret->health.given_up > 0 && !job->dry_run)
-        SL_TRY(take_back_rolls(sl, &survey, &ret->health, err));
     if (!job->dry_run)
+        SL_TRY(record_obstacles(&open, j, ret, err));
+    SL_TRY(sl_health_look(&open, j, true, &survey, &ret->health, err));
+    if (!job->dry_run) {
+        SL_TRY(take_back_rolls(sl, &survey, err));
         SL_TRY(take_back_entries(&survey, err));
-    correct_next_step(ret);
+    }
+    ret->detail = survey.detail;
     sl_health_expect_keepers(&open, &ret->health);
     ret->ran = true;
     return judge(ret, err);

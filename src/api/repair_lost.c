@@ -24,12 +24,14 @@ static sl_rc find_damaged(const struct sl_survey *survey, const char *typed, str
     for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
         const struct sl_roll roll = sl_roll_at(j, i);
         struct sl_roll_health health;
+        bool hopeless = false;
         if (is_number ? strcmp(roll.number, numbered[0].number) != 0
                       : !sl_vault_means(j, &roll, typed))
             continue;
         named++;
         SL_TRY(sl_survey_roll(survey, &roll, &health, err));
-        if (health.level != SL_HEALTH_DAMAGED)
+        SL_TRY(sl_survey_is_hopeless(survey, &roll, &hopeless, err));
+        if (!hopeless)
             continue;
         if (damaged++ > 0 && strcmp(roll.number, ret->number) != 0)
             return sl_fail(err, SL_E_USAGE,
@@ -88,6 +90,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
         SL_TRY(sl_survey_production(&survey, &done.health, err));
     }
     (void)snprintf(done.number, sizeof done.number, "%s", roll.number);
+    done.detail = survey.detail;
     *ret = done;
     return SL_OK;
 }

@@ -152,6 +152,11 @@ const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls)
     return rolls->journal != NULL ? &rolls->health : NULL;
 }
 
+const struct sl_health_detail *sl_status_health_detail(const struct sl_status_rolls *rolls)
+{
+    return rolls->journal != NULL ? &rolls->survey.detail : NULL;
+}
+
 sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
                             struct sl_roll_health *ret, struct sl_err *err)
 {

@@ -481,7 +481,8 @@ static void repair__counts_the_rolls_of_a_revoked_key_and_leaves_them(void)
     (void)world_offload(&s.w, NULL, "A002", NULL);
     world_hide(&s.w, 3, false);
     CHECK_EQ(unlink(site_path(&s, 3, 0, 0)), 0);
-    CHECK_EQ(site_repair(&s), SL_OK);
+    CHECK_EQ(site_repair(&s), SL_E_UNSAFE);
+    CHECK(s.done.health.next == SL_STEP_DECIDE && s.done.detail.undecided == 1);
     CHECK(s.done.revoked_rolls == 1 && s.done.verified_packs == 1);
     CHECK_EQ(world_count(&s.w, "keepers/3", "f"), 1);
     CHECK_EQ(site_repair_as(&s, NULL, "on-set", (struct sl_repair){ 0 }), SL_E_REFUSED);

@@ -17,6 +17,7 @@ static struct sl_keeper_place where[KEEPERS];
 /* One letter for each keeper. Upper case: it is reachable; lower case: it is away.
  * G good, M missing, D damaged, F forged, U still in a spool, L good but marked lost,
  * X forged and marked lost, O good but with too much damage to record,
+ * B missing and the last repair failed there, H in this home's spool,
  * S good and on the first keeper's disk, N good and with the first keeper's shard number. */
 static struct sl_grade grade_of(const char *letters, struct sl_copies *c,
                                 struct sl_health_keepers *k)
@@ -33,7 +34,9 @@ static struct sl_grade grade_of(const char *letters, struct sl_copies *c,
         k->overflowed |= is == 'O' ? bit : 0;
         c->eligible |= bit;
         c->shard[i] = (uint8_t)(is == 'N' ? 0 : i);
-        c->listed |= is == letters[i] && is != 'M' && is != 'U' ? bit : 0;
+        c->listed |= is == letters[i] && strchr("MUBH", is) == NULL ? bit : 0;
+        k->blocked |= is == 'B' ? bit : 0;
+        c->spooled |= is == 'H' ? bit : 0;
         c->damaged |= is == 'D' ? bit : 0;
         c->forged |= is == 'F' || is == 'X' ? bit : 0;
         c->unsent |= is == 'U' ? bit : 0;
@@ -69,7 +72,12 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
         { "GGD", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "GGM", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "GGO", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
-        { "GLM", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, -1 },
+        { "GLM", false, SL_HEALTH_WEAK, SL_STEP_FILL, -1 }, /* repair reads no lost keeper */
+        { "GGMg", false, SL_HEALTH_WEAK, SL_STEP_FILL, 0 },
+        { "GGB", false, SL_HEALTH_WEAK, SL_STEP_FIX_KEEPER, 0 }, /* REPAIR-11 */
+        { "GGBM", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
+        { "GGHg", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
+        { "GMH", false, SL_HEALTH_WEAK, SL_STEP_REPAIR, -1 },
         { "GGDg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, 0 }, /* repair would wait (REPAIR-4) */
         { "GGg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, 0 },
         { "GDg", false, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -1 },
@@ -82,7 +90,8 @@ static void health__grades_a_pack_or_entry_by_its_copies(void)
         { "GGGX", false, SL_HEALTH_GOOD, SL_STEP_NONE, 1 },
         { "GDX", false, SL_HEALTH_DAMAGED, SL_STEP_SALVAGE, -1 },
         { "GGN", true, SL_HEALTH_GOOD, SL_STEP_NONE, 1 },
-        { "GDDg", true, SL_HEALTH_WEAK, SL_STEP_REPAIR, -1 },
+        { "GDDg", true, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -1 },
+        { "GGDg", true, SL_HEALTH_WEAK, SL_STEP_REPAIR, 0 },
         { "DMg", true, SL_HEALTH_WEAK, SL_STEP_RECONNECT, -2 },
         { "DMD", true, SL_HEALTH_DAMAGED, SL_STEP_SALVAGE, -2 },
     };

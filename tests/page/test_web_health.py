@@ -114,6 +114,25 @@ def a_dead_disk_is_replaced(laptop: Laptop) -> None:
     laptop.say("", "restore", f"camera/{ODD}", "back")
 
 
+def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
+    """The first is trusted, and the second rejected."""
+    laptop.found("")
+    laptop.say("", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
+    laptop.say("", "kit", "revoke", "cam")
+    for roll in ("A001", "A002"):
+        laptop.card(roll, roll)
+        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
+    window = health(laptop, "weak")
+    for roll, decision in (("A001", "trust-roll"), ("A002", "reject-roll")):
+        window.reads(f"The roll camera/{roll} was written with a revoked or unknown key")
+        window.click(decision)
+        window.click("yes")
+    window.has("#health[data-level=unknown]")
+    status = laptop.say("", "status")
+    assert [one["roll"] for one in status["rolls"]] == ["A001"]
+    assert [one["rejected"] for one in status["revoked_rolls"]] == [True]
+
+
 def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> None:
     """The laptop has the administrator's key, and a kit that is older than the seizure."""
     laptop.found("")
@@ -158,4 +177,5 @@ if __name__ == "__main__":
     sys.exit(run_cases("window", [
         damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
         a_dead_disk_is_replaced, a_seizure_is_confirmed_and_the_old_kit_is_not_offered,
+        rolls_of_a_revoked_kit_are_decided,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

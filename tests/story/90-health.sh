@@ -116,5 +116,8 @@ that "the_revoked_kit__keeps_writing" offload card C001
 find keepers/[12] -type f | grep -vxFf before.txt | xargs rm -f
 # shellcheck disable=SC2046 # a list of files
 rot $(find keepers/[34] -type f -path '*/f/*' | grep -vxFf before.txt)
+that "health__waits_for_a_decision" health_is weak decide
+that "the_roll__is_rejected" leaves 0 abroad kit believe --reject \
+    "$(abroad status 2>&1 | sed -n 's/.* kit believe //p')"
 that "repair__is_not_spoilt_by_it" leaves 0 abroad repair
 the_end

@@ -90,7 +90,9 @@ foreach story, suites : {
   '96-without-landlock': ['main'],
   # Checking, adding and moving keepers.
   '90-check': ['main'],
+  '90-decisions': ['long'],
   '90-health': ['long'],
+  '90-next-step': ['long'],
   '90-repair': ['main'],
   '91-keeper-add': ['main'],
   '91-disks': ['long'],

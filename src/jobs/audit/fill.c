@@ -10,8 +10,11 @@
 #include <stdlib.h>
 
 #include "audit/entry_round.h"
+#include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
+#include "journal/decisions.h"
+#include "transfer/findings.h"
 #include "transfer/inventory.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"
@@ -64,10 +67,15 @@ static sl_rc put(struct care *c, struct hands *h, const struct sl_wrapped_key *n
     sl_object_of(p.names, kind, &info->id, number, shard, 0, &p.name);
     *ret = SL_HELD_TAKEN;
     sl_rc rc = sl_put(h->keepers[c->fill_place], &p, ret, err);
+    const enum sl_repair_obstacle obstacle =
+        rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
     if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_HELD_TAKEN)) { /* it may be read back */
         *ret = sl_care_prove_one(c, h, c->fill_place, &p.name, whole, err);
         rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
     }
+    if (rc != SL_E_RETRY && rc != SL_E_CANCELLED) /* `status` must not advise what has failed */
+        sl_findings_set_obstacle(c->in->journal->findings, c->fill_place,
+                                 rc == SL_OK ? SL_OBSTACLE_NONE : obstacle);
     return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
 }
 
@@ -221,6 +229,33 @@ static void warn_unconfirmed(const struct care *c)
     c->in->voice->say(c->in->voice->who, SL_SAY_WARNING, text);
 }
 
+/* Each shard at the keeper has just been read or stored, unless its pack could not be rebuilt. */
+static void note_coverage(const struct care *c)
+{
+    const struct sl_roll_coverage more = { .read = 1u << c->fill_place };
+
+    if (c->dry_run || c->filled->unbuilt + c->filled->disputed > 0)
+        return;
+    for (size_t i = 0; i < sl_journal_believed_rolls(c->in->journal); i++) {
+        const struct sl_roll roll = sl_roll_at(c->in->journal, i);
+        sl_roll_coverage_add(c->in->home, c->in->vault, &roll, more);
+    }
+}
+
+static sl_rc warn_undecided(const struct care *c, struct sl_err *err)
+{
+    uint64_t count = 0;
+    size_t first = 0;
+
+    SL_TRY(sl_undecided_rolls(c->in->journal, &count, &first, err));
+    if (count > 0 && c->in->voice->say != NULL)
+        c->in->voice->say(c->in->voice->who, SL_SAY_WARNING,
+                          _("rolls of a revoked or unknown key are not copied until the "
+                            "administrator trusts them\n"
+                            "  keep the old disks, and see: safelight status"));
+    return SL_OK;
+}
+
 static sl_rc run(struct care *c, struct sl_err *err)
 {
     struct sl_filled *f = c->filled;
@@ -232,6 +267,8 @@ static sl_rc run(struct care *c, struct sl_err *err)
     SL_TRY(sl_care_trusted_packs(c, err));
     f->unbuilt += c->packs.lost;
     SL_TRY(sl_care_packs(c, err));
+    note_coverage(c);
+    SL_TRY(warn_undecided(c, err));
     warn_unconfirmed(c);
     if (f->disputed + f->disputed_slips > 0)
         return sl_fail(err, SL_E_BROKEN,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The rules of a production's health. Each pack and entry gets a grade from its copies, and the
- * worst grade decides. If all are good, the age of each keeper's last round decides.
+ * worst grade decides. If all are good, it remains to ask what was verified, and when.
  */
 #include "audit/health.h"
 
@@ -60,23 +60,62 @@ uint32_t sl_health_distrusted(const struct sl_health_keepers *k, const struct sl
     return c->eligible & (c->damaged | c->forged | k->overflowed);
 }
 
-/* `readable` and `absent` are the keepers that have, or may have, an undamaged copy. */
+static void advise(struct sl_grade *g, enum sl_health_step step, uint32_t keepers)
+{
+    g->next = step;
+    g->keeper = keepers != 0 ? (unsigned)__builtin_ctz(keepers) : 0;
+}
+
+/* Returns those of `keepers` at which a new copy would be on one more disk than `good`. */
+static uint32_t helpful(const struct sl_health_keepers *k, const struct sl_copies *c, uint32_t good,
+                        uint32_t keepers)
+{
+    const int disks = count_disks(k, c, good);
+    uint32_t found = 0;
+
+    for (unsigned i = 0; i < k->count; i++)
+        if (((keepers & ~good) >> i & 1) != 0 && count_disks(k, c, good | 1u << i) > disks)
+            found |= 1u << i;
+    return found;
+}
+
+/* REPAIR-4: without a spare copy, repair waits until every keeper has answered. It reads no shard
+ * at a keeper that is marked lost. */
+static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_copies *c,
+                              uint32_t readable)
+{
+    const uint32_t sources = readable & ~k->lost;
+
+    if ((k->away & ~k->lost) == 0)
+        return suffice(c, c->entry ? readable : sources);
+    return count_copies(c, sources) > (c->entry ? 1 : c->need);
+}
+
+/* REPAIR-11. `readable` and `absent` are the keepers that have, or may have, an undamaged copy. */
 static void advise_weak(const struct sl_health_keepers *k, const struct sl_copies *c,
                         uint32_t readable, uint32_t absent, struct sl_grade *g)
 {
-    const uint32_t writable = c->eligible & ~k->away & ~k->lost, away = k->away & ~k->lost;
-    /* REPAIR-4: with just k shards, repair waits until every keeper has answered. */
-    const bool may_write = c->entry || away == 0 || count_copies(c, readable) > c->need;
+    const uint32_t away = k->away & ~k->lost, present = c->eligible & ~k->away & ~k->lost;
+    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted(k, c);
+    const uint32_t targets = g->restorable ? helpful(k, c, good, present) : present & c->spooled;
+    const uint32_t open = targets & ~k->blocked, fixable = targets & k->blocked & ~k->worn;
+    /* Where damage was found, the absent keepers should confirm the other copies first. */
+    const uint32_t fillable = away != 0 ? open & ~c->listed & ~c->damaged : open;
 
-    if (g->restorable && may_write && count_disks(k, c, writable) > g->margin + (int)c->need) {
-        g->next = SL_STEP_REPAIR;
+    g->spooled = (targets & c->spooled) != 0;
+    if ((open & c->spooled) != 0 || (open != 0 && repair_would_copy(k, c, readable))) {
+        advise(g, SL_STEP_REPAIR, 0);
+    } else if (fillable != 0) {
+        advise(g, SL_STEP_FILL, fillable);
+    } else if (fixable != 0) {
+        advise(g, SL_STEP_FIX_KEEPER, fixable);
     } else if (!suffice(c, readable | absent)) {
-        g->next = SL_STEP_SEND;
+        g->spooled = suffice(c, readable | absent | c->spooled);
+        advise(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
     } else if (away != 0) {
-        g->next = SL_STEP_RECONNECT;
-        g->keeper = (unsigned)__builtin_ctz(absent != 0 ? absent : away);
+        advise(g, SL_STEP_RECONNECT, absent != 0 ? absent : away);
     } else {
-        g->next = SL_STEP_ADD_KEEPER;
+        advise(g, SL_STEP_ADD_KEEPER, 0);
     }
 }
 
@@ -90,11 +129,14 @@ struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct 
                           .entry = c->entry,
                           .restorable = suffice(c, readable) };
 
+    g.verified_margin = (good & c->unverified) == 0
+                            ? g.margin
+                            : count_disks(k, c, good & ~c->unverified) - (int)c->need;
     if (is_disputed(k, c)) {
         g.level = SL_HEALTH_DISPUTED;
         g.next = c->forged != 0 ? SL_STEP_MARK_LOST : c->entry ? SL_STEP_NONE : SL_STEP_RESTORE;
         g.keeper = c->forged != 0 ? (unsigned)__builtin_ctz(c->forged & ~k->lost) : 0;
-    } else if (!suffice(c, readable | absent | (sound & c->unsent & ~k->lost))) {
+    } else if (!suffice(c, readable | absent | c->spooled | (sound & c->unsent & ~k->lost))) {
         g.level = SL_HEALTH_DAMAGED;
         g.next = SL_STEP_SALVAGE;
     } else if (g.margin < 1) {
@@ -128,13 +170,13 @@ void sl_tally_add(struct sl_tally *t, struct sl_grade g, uint64_t count)
     if (count == 0)
         return;
     if (is_empty(t))
-        *t = (struct sl_tally){ .worst = g, .least_margin = g.margin };
+        *t = (struct sl_tally){ .worst = g, .least_margin = g.verified_margin };
     if (g.level > t->worst.level)
         t->packs = t->entries = 0;
     if (is_worse(g, t->worst))
         t->worst = g;
-    if (g.margin < t->least_margin)
-        t->least_margin = g.margin;
+    if (g.verified_margin < t->least_margin)
+        t->least_margin = g.verified_margin;
     uint64_t *sum = g.entry ? &t->entries : &t->packs;
     if (g.level == t->worst.level && __builtin_add_overflow(*sum, count, sum))
         *sum = UINT64_MAX;
@@ -181,6 +223,12 @@ static uint32_t judge_rounds(const struct sl_health_keepers *k, struct sl_health
     return stale;
 }
 
+static bool names_keeper(enum sl_health_step step)
+{
+    return step == SL_STEP_RECONNECT || step == SL_STEP_MARK_LOST || step == SL_STEP_FILL ||
+           step == SL_STEP_FIX_KEEPER;
+}
+
 int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *worst,
                     int least_margin, struct sl_health *ret)
 {
@@ -195,12 +243,12 @@ int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *wo
         ret->packs = worst->packs;
         ret->entries = worst->entries;
         ret->restorable = g->restorable;
-        return g->next == SL_STEP_RECONNECT || g->next == SL_STEP_MARK_LOST ? (int)g->keeper : -1;
+        return names_keeper(g->next) ? (int)g->keeper : -1;
     }
-    if (stale == 0)
+    if (stale == 0 && least_margin >= 1)
         return -1;
     ret->level = SL_HEALTH_UNKNOWN;
-    ret->next = (stale & ~k->away) != 0 ? SL_STEP_REPAIR : SL_STEP_RECONNECT;
+    ret->next = (stale & ~k->away) != 0 || least_margin < 1 ? SL_STEP_REPAIR : SL_STEP_RECONNECT;
     return ret->next == SL_STEP_RECONNECT ? __builtin_ctz(stale) : -1;
 }
 

@@ -17,6 +17,8 @@ struct sl_health_keepers {
     unsigned count;
     uint32_t away, lost;
     uint32_t overflowed; /* see sl_findings_overflowed() */
+    uint32_t blocked;    /* the last attempt to store something there failed */
+    uint32_t worn;       /* of these: because all names of a file hold damaged copies */
     struct sl_disk_seat seats[SL_KEEPERS_MAX];
     struct sl_round rounds[SL_KEEPERS_MAX];
     int64_t now;
@@ -31,14 +33,18 @@ struct sl_copies { /* of one pack or entry */
     uint32_t damaged;              /* the copy was found damaged */
     uint32_t forged;               /* decryption showed that the copy is false */
     uint32_t unsent;               /* the copy may still wait on the machine that offloaded it */
+    uint32_t spooled;              /* the copy is in this home's spool */
+    uint32_t unverified;           /* nobody has ever read the copy back */
     uint8_t shard[SL_KEEPERS_MAX]; /* of a pack: each eligible keeper's shard number */
 };
 
 struct sl_grade {
     enum sl_health_level level; /* never SL_HEALTH_UNKNOWN */
     enum sl_health_step next;
-    unsigned keeper; /* for SL_STEP_RECONNECT and SL_STEP_MARK_LOST */
-    int margin;      /* good copies on different disks, minus k */
+    unsigned keeper;     /* if the step is about one keeper */
+    int margin;          /* good copies on different disks, minus k */
+    int verified_margin; /* the same without unverified copies */
+    bool spooled;        /* the step relies on this home's spool */
     bool entry;
     bool restorable; /* from the reachable keepers */
 };
@@ -47,7 +53,7 @@ struct sl_grade {
 struct sl_tally {
     struct sl_grade worst;
     uint64_t packs, entries; /* at the level of `worst` */
-    int least_margin;
+    int least_margin;        /* of verified copies */
 };
 
 struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct sl_copies *c);

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "audit/roll_coverage.h"
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 
@@ -18,6 +19,8 @@ struct count { /* of one roll, or of the entries that belong to none */
     struct sl_table *counted; /* for each session: whether a roll has counted it; may be NULL */
     struct sl_copies last;    /* neighbours are mostly alike, and comparing disks is slow */
     struct sl_grade last_grade;
+    uint32_t verified;  /* keepers at which somebody has read the whole roll back */
+    uint32_t delivered; /* keepers for which no other machine can have any of it left to send */
     uint64_t unreadable, lost; /* entries: see struct sl_survey */
     uint64_t given_up;         /* how many more unreadable entries are left out */
 };
@@ -31,8 +34,8 @@ static bool are_alike(const struct sl_copies *a, const struct sl_copies *b)
 {
     return a->entry == b->entry && a->disputed == b->disputed && a->need == b->need &&
            a->eligible == b->eligible && a->listed == b->listed && a->damaged == b->damaged &&
-           a->forged == b->forged && a->unsent == b->unsent &&
-           memcmp(a->shard, b->shard, sizeof a->shard) == 0;
+           a->forged == b->forged && a->unsent == b->unsent && a->spooled == b->spooled &&
+           a->unverified == b->unverified && memcmp(a->shard, b->shard, sizeof a->shard) == 0;
 }
 
 static uint64_t sum_of(uint64_t a, uint64_t b)
@@ -101,19 +104,34 @@ static uint32_t lacking(const struct sl_survey *s, uint32_t keepers, struct sl_p
     return found;
 }
 
-/* Returns the keepers at which nobody has ever verified the whole roll. */
-static uint32_t never_verified(const struct sl_survey *s, const struct sl_roll *roll)
+/* Returns those of `keepers` whose shard of this pack is in this home's spool. */
+static uint32_t in_spool(const struct sl_survey *s, uint32_t keepers,
+                         const struct sl_copies *copies, struct sl_pack_run pack)
 {
-    return ~(roll->proved | sl_proved_roll_before(s->home, s->journal->vault, roll->last).all);
+    uint32_t found = 0;
+
+    for (unsigned i = 0; i < s->keepers.count; i++) {
+        const struct sl_id *keeper = &s->journal->vault->keepers[i].id;
+        struct sl_object name;
+        if (((keepers & s->waiting) >> i & 1) == 0)
+            continue;
+        const struct sl_wrapped_key names = sl_session_at(s->journal, pack.session).names;
+        sl_object_by_wrapped(&names, SL_OBJECT_FULL, keeper, pack.first, copies->shard[i], 0,
+                             &name);
+        if (sl_spool_has(s->spool, keeper, false, &name) ||
+            sl_spool_has(s->spool, keeper, true, &name))
+            found |= 1u << i;
+    }
+    return found;
 }
 
-static void count_run(struct count *c, const struct sl_roll *roll, struct sl_pack_run run)
+static void count_run(struct count *c, struct sl_pack_run run)
 {
     const struct sl_survey *s = c->survey;
     struct sl_findings *f = s->journal->findings;
     const struct sl_session_brief session = sl_session_at(s->journal, run.session).explained;
     struct sl_item item = sl_item_of(session.session, run.first);
-    struct sl_copies copies = { .need = session.need };
+    struct sl_copies copies = { .need = session.need, .unverified = ~c->verified };
     uint32_t seated = 0;
 
     for (unsigned i = 0; i < s->keepers.count; i++) {
@@ -126,14 +144,16 @@ static void count_run(struct count *c, const struct sl_roll *roll, struct sl_pac
     const bool damage = sl_findings_keepers_in(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
     const bool dispute = sl_findings_disputed(f, item, run.count);
     copies.listed = reachable;
-    if (gaps == 0 && !damage && !dispute) {
+    const bool stranded = (s->waiting & s->away & s->keepers.lost & seated & ~c->verified) != 0;
+    if (gaps == 0 && !damage && !dispute && !stranded) {
         add(c, &copies, run.count);
         return;
     }
-    copies.unsent = gaps != 0 ? seated & never_verified(s, roll) : 0;
+    copies.unsent = gaps != 0 ? seated & ~c->delivered : 0;
     for (; item.number - run.first < run.count; item.number++) {
         const struct sl_pack_run one = { run.session, item.number, 1 };
         copies.listed = reachable & ~lacking(s, gaps, one);
+        copies.spooled = in_spool(s, seated & ~copies.listed, &copies, one);
         copies.damaged = damage ? sl_findings_keepers(f, SL_FOUND_DAMAGED_SHARD, item) : 0;
         copies.disputed = dispute && sl_findings_disputed(f, item, 1);
         copies.forged = sl_findings_keepers(f, SL_FOUND_FORGED_SHARD, item) &
@@ -191,6 +211,19 @@ struct sl_item sl_roll_item(const struct sl_journal *j, const struct sl_roll *ro
     return sl_entry_item(j, &e);
 }
 
+static void recall_verified(struct count *c, const struct sl_roll *roll)
+{
+    const struct sl_survey *s = c->survey;
+
+    c->delivered = c->verified = sl_roll_coverage(s->home, s->journal->vault, roll).read;
+    if ((all_keepers(s) & ~c->verified) == 0)
+        return;
+    const struct sl_proved_roll here =
+        sl_proved_roll_before(s->home, s->journal->vault, roll->last);
+    c->verified |= here.all;
+    c->delivered |= here.all | here.all_but;
+}
+
 static sl_rc count_roll(struct count *c, const struct sl_roll *roll, struct sl_err *err)
 {
     const struct sl_journal *j = c->survey->journal;
@@ -200,12 +233,10 @@ static sl_rc count_roll(struct count *c, const struct sl_roll *roll, struct sl_e
 
     SL_TRY(sl_journal_packs(j, roll, &packs, err));
     c->tally = (struct sl_tally){ 0 };
-    c->roll = (struct sl_roll_health){
-        .packs = packs.packs + packs.lost,
-        .given_up = sl_findings_given_up(j->findings, sl_roll_item(j, roll)),
-    };
+    c->roll = (struct sl_roll_health){ .packs = packs.packs + packs.lost };
+    recall_verified(c, roll);
     for (size_t i = 0; i < packs.at.count; i++)
-        count_run(c, roll, sl_pack_run_at(&packs, i));
+        count_run(c, sl_pack_run_at(&packs, i));
     if (packs.lost > 0)
         add(c, &lost_part, 1);
     for (size_t i = 0; i < roll->part_count; i++) {
@@ -215,6 +246,11 @@ static sl_rc count_roll(struct count *c, const struct sl_roll *roll, struct sl_e
             count_session(c, session);
     }
     c->roll.level = c->tally.worst.level;
+    c->roll.given_up =
+        !c->tally.worst.restorable && sl_findings_given_up(j->findings, sl_roll_item(j, roll));
+    if (c->tally.worst.next == SL_STEP_SEND && session != SIZE_MAX &&
+        sl_session_at(j, session).revoked)
+        c->tally.worst.next = SL_STEP_GIVE_UP;
     return sl_journal_sound(j, err);
 }
 
@@ -228,12 +264,27 @@ sl_rc sl_survey_roll(const struct sl_survey *s, const struct sl_roll *roll,
     return SL_OK;
 }
 
+sl_rc sl_survey_is_hopeless(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
+                            struct sl_err *err)
+{
+    struct count c = { .survey = s };
+
+    SL_TRY(count_roll(&c, roll, err));
+    const struct sl_grade g = c.tally.worst;
+    const bool never_arrived = (unsigned)__builtin_popcount(c.delivered) < s->journal->vault->need;
+    *ret = g.next == SL_STEP_SALVAGE || g.next == SL_STEP_SEND || g.next == SL_STEP_GIVE_UP ||
+           (g.next == SL_STEP_RECONNECT && !g.restorable && never_arrived);
+    return SL_OK;
+}
+
 /* ---- the production ---- */
 
 struct summary {
     struct sl_tally worst;
     size_t worst_roll; /* SIZE_MAX: the entries that belong to no roll */
     int least_margin;
+    size_t least_roll; /* the roll that has this margin */
+    uint64_t packs, unverified_packs;
     uint64_t rolls[SL_HEALTH_DISPUTED + 1], given_up;
     uint32_t distrusted;
 };
@@ -244,8 +295,12 @@ static void sum_up(struct summary *sum, const struct count *c, size_t roll)
         sum->worst = c->tally;
         sum->worst_roll = roll;
     }
-    if ((c->tally.packs | c->tally.entries) != 0 && c->tally.least_margin < sum->least_margin)
+    if ((c->tally.packs | c->tally.entries) != 0 && c->tally.least_margin < sum->least_margin) {
         sum->least_margin = c->tally.least_margin;
+        sum->least_roll = roll;
+    }
+    sum->packs += c->roll.packs;
+    sum->unverified_packs += c->tally.least_margin < 1 ? c->roll.packs : 0;
     sum->rolls[c->tally.worst.level] += roll != SIZE_MAX ? 1 : 0;
     sum->distrusted |= c->roll.distrusted;
 }
@@ -280,6 +335,19 @@ static sl_rc count_all(struct sl_survey *s, struct summary *sum, struct sl_err *
     return SL_OK;
 }
 
+sl_rc sl_spool_keepers(struct sl_spool *spool, const struct sl_vault *v, uint32_t *ret,
+                       struct sl_err *err)
+{
+    *ret = 0;
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        uint64_t waiting = 0, accepted = 0;
+        SL_TRY(sl_spool_count(spool, &v->keepers[i].id, &waiting, err));
+        SL_TRY(sl_spool_answered(spool, &v->keepers[i].id, &accepted, err));
+        *ret |= waiting + accepted > 0 ? 1u << i : 0;
+    }
+    return SL_OK;
+}
+
 static void describe_keepers(struct sl_survey *s)
 {
     const struct sl_journal *j = s->journal;
@@ -294,7 +362,24 @@ static void describe_keepers(struct sl_survey *s)
     for (size_t i = 0; i < j->keeper_count; i++) {
         s->keepers.seats[i] = (struct sl_disk_seat){ &j->vault->keepers[i], &s->where[i] };
         s->keepers.rounds[i] = sl_findings_round(j->findings, i);
+        const enum sl_repair_obstacle obstacle = sl_findings_obstacle(j->findings, i);
+        s->keepers.blocked |= obstacle != SL_OBSTACLE_NONE ? 1u << i : 0;
+        s->keepers.worn |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
+        if (((s->away & ~j->vault->lost) >> i & 1) != 0)
+            (void)snprintf(s->detail.unreachable[s->detail.unreachable_count++],
+                           sizeof *s->detail.unreachable, "%s", j->vault->keepers[i].alias);
     }
+    s->detail.blocked = s->keepers.blocked;
+}
+
+/* A home that cannot be written may have no spool, and then has nothing in it. */
+static sl_rc open_spool(struct sl_survey *s, struct sl_err *err)
+{
+    const struct sl_vault *v = s->journal->vault;
+
+    if (s->spool != NULL || sl_spool_open(s->home, v, &s->spool, NULL) != SL_OK)
+        return SL_OK;
+    return sl_spool_keepers(s->spool, v, &s->waiting, err);
 }
 
 static void name_roll(const struct sl_journal *j, size_t index, struct sl_health *ret)
@@ -309,13 +394,14 @@ static void name_roll(const struct sl_journal *j, size_t index, struct sl_health
         (void)snprintf(ret->roll, sizeof ret->roll, "%s", roll.number);
 }
 
-static void name_keeper(const struct sl_survey *s, size_t place, struct sl_health *ret)
+static void name_keeper(struct sl_survey *s, size_t place, struct sl_health *ret)
 {
     const struct sl_vault *v = s->journal->vault;
     const int64_t proved = sl_proved_when(s->home, v, &v->keepers[place].id);
     const int64_t reached = s->keepers.rounds[place].reached;
 
     (void)snprintf(ret->keeper, sizeof ret->keeper, "%s", v->keepers[place].alias);
+    s->detail.obstacle = (int)sl_findings_obstacle(s->journal->findings, place);
     ret->keeper_reached = proved > reached ? proved : reached;
 }
 
@@ -324,14 +410,24 @@ sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl
     struct summary sum = { .worst_roll = SIZE_MAX, .least_margin = (int)SL_KEEPERS_MAX };
     struct sl_health h;
 
+    s->detail = (struct sl_health_detail){ 0 };
     describe_keepers(s);
+    SL_TRY(open_spool(s, err));
     SL_TRY(count_all(s, &sum, err));
-    const int keeper = sl_health_judge(&s->keepers, &sum.worst, sum.least_margin, &h);
+    int keeper = sl_health_judge(&s->keepers, &sum.worst, sum.least_margin, &h);
+    size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;
+    h.rolls = h.level >= SL_HEALTH_WEAK ? sum.rolls[h.level] : 0;
+    if (h.level == SL_HEALTH_UNKNOWN && h.unverified_percent == 0 && sum.packs > 0) {
+        roll = sum.least_roll;
+        h.unverified_percent = (unsigned)((100 * sum.unverified_packs + sum.packs - 1) / sum.packs);
+        h.verified_since = 0;
+    }
+    s->detail.spooled = sum.worst.worst.spooled;
+    SL_TRY(sl_survey_undecided(s, &h, &roll, &keeper, err));
     if (keeper >= 0)
         name_keeper(s, (size_t)keeper, &h);
-    if (h.level >= SL_HEALTH_WEAK && sum.worst_roll != SIZE_MAX)
-        name_roll(s->journal, sum.worst_roll, &h);
-    h.rolls = h.level >= SL_HEALTH_WEAK ? sum.rolls[h.level] : 0;
+    if (roll != SIZE_MAX)
+        name_roll(s->journal, roll, &h);
     h.given_up = sum.given_up;
     h.distrusted = sum.distrusted;
     SL_TRY(sl_journal_sound(s->journal, err));
@@ -343,5 +439,6 @@ void sl_survey_clear(struct sl_survey *s)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         sl_pack_runs_clear(&s->absent[i]);
+    sl_spool_free(SL_TAKE(s->spool));
     sl_table_clear(&s->distrusted);
 }

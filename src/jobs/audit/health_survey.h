@@ -9,6 +9,7 @@
 
 #include "audit/health.h"
 #include "journal/load.h"
+#include "transfer/spool.h"
 
 struct sl_survey {
     /* The caller fills these in, and then calls sl_survey_production(). */
@@ -20,6 +21,9 @@ struct sl_survey {
     struct sl_pack_runs absent[SL_KEEPERS_MAX];
 
     struct sl_health_keepers keepers;
+    struct sl_health_detail detail;
+    struct sl_spool *spool;
+    uint32_t waiting; /* keepers for which the spool has something */
     /* For each trusted roll: the keepers whose copy of some of it is damaged or disputed. */
     struct sl_table distrusted;
     /* Entries of no known roll, including those that were given up: how many no reachable keeper
@@ -28,11 +32,24 @@ struct sl_survey {
 };
 void sl_survey_clear(struct sl_survey *s);
 
-/* Rolls of revoked keys, and untrusted entries, play no part. */
+/* Also fills s->detail. The copies of untrusted rolls and entries play no part. */
 sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl_err *err);
 /* Describes one trusted roll. Call it after sl_survey_production(). */
 sl_rc sl_survey_roll(const struct sl_survey *s, const struct sl_roll *roll,
                      struct sl_roll_health *ret, struct sl_err *err);
+
+/* Finds out whether the user may give a trusted roll up (REPAIR-12). */
+sl_rc sl_survey_is_hopeless(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
+                            struct sl_err *err);
+
+/* health_undecided.c: counts the undecided rolls. If there are any, and nothing is worse, it lowers
+ * *h and sets *roll to the one to decide on. It sets *keeper if that keeper must return first. */
+sl_rc sl_survey_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll, int *keeper,
+                          struct sl_err *err);
+
+/* Finds the keepers for which the spool has anything. */
+sl_rc sl_spool_keepers(struct sl_spool *spool, const struct sl_vault *v, uint32_t *ret,
+                       struct sl_err *err);
 
 struct sl_item sl_entry_item(const struct sl_journal *j, const struct sl_journal_entry *e);
 /* Returns the roll's first entry, by which sl_findings_give_up() knows the roll. */

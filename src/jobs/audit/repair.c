@@ -151,7 +151,9 @@ static sl_rc run(struct repair *r, struct sl_err *err)
         plan_verifying(r);
     } else {
         SL_TRY(sl_repair_verify_entries(r, err));
-        SL_TRY(sl_repair_verify_packs(r, err));
+        const sl_rc rc = sl_repair_verify_packs(r, err);
+        SL_TRY(sl_repair_note_coverage(r, err)); /* also after a stop */
+        SL_TRY(rc);
         SL_TRY(note_proved_rolls(r, err));
         r->ret->finished = (r->in_round & sl_repair_reachable(r)) == 0;
     }

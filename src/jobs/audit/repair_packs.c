@@ -74,11 +74,13 @@ static sl_rc repair_pack(struct care *c, struct hands *h, struct look *l, struct
     l->pack.skip = c->in->vault->lost;
     SL_TRY(sl_care_prove_pack(c, h, l, err));
     const uint32_t faulty = count_results(r, l, &row);
+    const uint64_t shards_read = (uint64_t)__builtin_popcount(row.heard & row.listed);
     row.state = (uint8_t)state_of(c, l, faulty);
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         const struct sl_said *said = &l->got.said[i];
         if (row.state == PACK_FINE && sl_has_keeper(faulty & sl_repair_writable(r), i))
             SL_TRY(replace_shard(r, h, l, i, err));
+        row.listed |= sl_said_right(said) ? 1u << i : 0;
         if (sl_said_right(said) && said->held == SL_HELD_MEMORY)
             __atomic_fetch_or(&r->cached, 1u << i, __ATOMIC_RELAXED);
         else if (sl_said_right(said) && !l->unbuilt)
@@ -87,8 +89,7 @@ static sl_rc repair_pack(struct care *c, struct hands *h, struct look *l, struct
     row.read = true;
     sl_table_set(&r->map.rows, at, &row);
     sl_repair_count(&r->ret->verified_packs, 1);
-    sl_repair_count(&r->ret->read_bytes,
-                    (uint64_t)__builtin_popcount(row.heard & row.listed) * SL_FULL_BYTES);
+    sl_repair_count(&r->ret->read_bytes, shards_read * SL_FULL_BYTES);
     return SL_OK;
 }
 
@@ -187,6 +188,8 @@ sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err)
     uint32_t led = 0;
 
     r->care.work = repair_pack;
+    SL_TRY(sl_repair_queue_unverified(r, err));
+    SL_TRY(process_queue(r, err));
     sl_rounds_pass_packs(r);
     while (r->budget > 0 && (sl_rounds_in(r, PHASE_PACKS) & ~led) != 0) {
         const size_t leader = sl_rounds_leader(r, sl_rounds_in(r, PHASE_PACKS) & ~led);

@@ -90,6 +90,7 @@ void sl_rounds_begin_packs(struct repair *r)
     const size_t all = r->map.rows.count;
     size_t start = 0;
 
+    r->began_packs |= keepers;
     sl_random(&start, sizeof start);
     if (others != 0)
         start = r->cursors[sl_rounds_leader(r, others)].next;

@@ -56,7 +56,8 @@ struct repair {
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
     uint64_t entries;             /* by known authors */
     struct cursor cursors[SL_KEEPERS_MAX];
-    uint32_t in_round; /* keepers whose round is not complete */
+    uint32_t in_round;    /* keepers whose round is not complete */
+    uint32_t began_packs; /* keepers whose round reached its first pack in this run */
     uint64_t saved_ns;
 };
 
@@ -115,6 +116,13 @@ sl_rc sl_repair_rebuild_packs(struct repair *r, struct sl_err *err);
 /* Continue the keepers' rounds within the budget, and replace what turns out to be damaged. */
 sl_rc sl_repair_verify_entries(struct repair *r, struct sl_err *err);
 sl_rc sl_repair_verify_packs(struct repair *r, struct sl_err *err);
+
+/* ---- repair_coverage.c ---- */
+
+/* Fills r->care.packs with the unverified rolls that no current round covers, as far as whole rolls
+ * fit into the budget. */
+sl_rc sl_repair_queue_unverified(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_note_coverage(const struct repair *r, struct sl_err *err);
 
 /* ---- repair_rounds.c ---- */
 

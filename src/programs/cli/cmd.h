@@ -96,9 +96,10 @@ const char *sl_cli_only_key_word(enum sl_only_key key); /* the value for JSON */
 unsigned sl_cli_counted(const struct sl_status *s);
 /* Reports what each raid would leave, what is left now, and what to do next. `distrusted` is as in
  * struct sl_health. */
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted);
+void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted,
+                        uint32_t blocked);
 void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
-                       uint32_t distrusted);
+                       uint32_t distrusted, uint32_t blocked);
 
 /* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
 struct sl_old_key_use;

@@ -18,15 +18,17 @@ const char *sl_cli_repair_page(void)
              "       safelight repair --lost ROLL [--dry-run]\n"
              "       safelight repair --lost-entries [--dry-run]\n"
              "\n"
-             "First rebuilds everything that is known to be missing or damaged. Then reads all\n"
-             "other data, and rebuilds what turns out to be damaged. Uses only the journal\n"
-             "key: no footage is decrypted. Nothing at a keeper is overwritten or deleted. If\n"
-             "the keepers disagree about a pack, it is reported and never copied. You can stop\n"
-             "it at any time; the next run continues there. Run it at least once a year.\n"
+             "First sends what waits in this key folder, and rebuilds what is known to be\n"
+             "missing or damaged. Then reads all other data, and rebuilds what turns out to be\n"
+             "damaged. Uses only the journal key: no footage is decrypted. Nothing at a keeper\n"
+             "is overwritten or deleted. If the keepers disagree about a pack, it is reported\n"
+             "and never copied. You can stop it at any time; the next run continues there. Run\n"
+             "it at least once a year.\n"
              "\n"
              "  --budget SIZE   stop verifying after reading this much, such as 500M or 20G;\n"
              "                  with 0, only rebuild what is known to be missing or damaged\n"
-             "  --lost ROLL     stop counting a roll that is beyond repair; deletes nothing\n"
+             "  --lost ROLL     stop counting a roll that is beyond repair, or whose offload\n"
+             "                  can never finish; deletes nothing\n"
              "  --lost-entries  stop counting the journal entries that every keeper has lost\n"
              "  --dry-run       show what would be done, and change nothing\n"
              "\n"
@@ -111,7 +113,9 @@ static void warn(struct sl_cli *c, const struct sl_repaired *r)
             o,
             _("not rebuilt yet: %s, because too few keepers answer to rule out a forgery of the "
               "remaining copies\n"
-              "  connect the unreachable keepers or mark them as lost, then run repair again"),
+              "  connect the unreachable keepers or mark them as lost, then run repair again\n"
+              "  if the keepers must stay apart, copy without that check: safelight keeper fill "
+              "NAME"),
             sl_packs_of(r->waiting_packs, r->waiting_entries).text);
     /* If the health is good nevertheless, they belong to rolls that were given up. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
@@ -128,16 +132,15 @@ static void warn(struct sl_cli *c, const struct sl_repaired *r)
                     _("not copied: %s, because the keepers disagree about the content; somebody "
                       "who has the journal key has altered a copy"),
                     sl_packs_of(r->disputed_packs, r->disputed_entries).text);
-    if (r->revoked_rolls > 0)
-        sl_cli_warn(o,
-                    N_("%ju roll was written with a revoked key and is not repaired\n"
-                       "  if it is your own crew's, see 'safelight status', then run: safelight "
-                       "kit believe",
-                       "%ju rolls were written with a revoked key and are not repaired\n"
-                       "  if they are your own crew's, see 'safelight status', then run: safelight "
-                       "kit believe",
-                       r->revoked_rolls),
-                    (uintmax_t)r->revoked_rolls);
+    if (r->detail.undecided > 0)
+        sl_cli_warn(
+            o,
+            N_("%ju roll was written with a revoked or unknown key and is not repaired\n"
+               "  see 'safelight status'; the administrator decides with: safelight kit believe",
+               "%ju rolls were written with a revoked or unknown key and are not repaired\n"
+               "  see 'safelight status'; the administrator decides with: safelight kit believe",
+               r->detail.undecided),
+            (uintmax_t)r->detail.undecided);
 }
 
 static void print_keeper(struct sl_cli_out *o, const struct sl_repaired_keeper *k, bool dry_run)
@@ -160,6 +163,9 @@ static void print_keeper(struct sl_cli_out *o, const struct sl_repaired_keeper *
 
 static void print(struct sl_cli_out *o, const struct sl_repaired *r, bool dry_run)
 {
+    if (r->sent_objects > 0)
+        sl_cli_sentence(o, _("files that were waiting here, and were sent: %ju\n"),
+                        (uintmax_t)r->sent_objects);
     sl_cli_sentence(o,
                     dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
                             : _("verified: %s (%s read, %s written)\n"),
@@ -175,15 +181,13 @@ static void print(struct sl_cli_out *o, const struct sl_repaired *r, bool dry_ru
 
 static void write_keeper(struct sl_json_pen *p, const struct sl_repaired_keeper *k)
 {
-    static const char *const OBSTACLES[] = { "none", "credentials", "storage", "names" };
-
     sl_json_object(p, NULL);
     sl_cli_pen_name(p, "name", "name64", k->alias);
     sl_json_bool(p, "away", k->away);
     sl_json_bool(p, "lost", k->lost);
     sl_json_bool(p, "cached", k->cached);
     sl_json_i64(p, "reached", k->reached);
-    sl_json_word(p, "obstacle", OBSTACLES[k->obstacle]);
+    sl_json_word(p, "obstacle", sl_cli_obstacle_name((int)k->obstacle));
     sl_json_u64(p, "missing_shards", k->missing_shards);
     sl_json_u64(p, "damaged_shards", k->damaged_shards);
     sl_json_u64(p, "rebuilt_shards", k->rebuilt_shards);
@@ -200,6 +204,7 @@ static void write_json(struct sl_json_pen *p, const struct sl_repaired *r, bool 
     sl_json_bool(p, "finished", r->finished);
     sl_json_u64(p, "verified_packs", r->verified_packs);
     sl_json_u64(p, "verified_entries", r->verified_entries);
+    sl_json_u64(p, "sent_objects", r->sent_objects);
     sl_json_u64(p, "read_bytes", r->read_bytes);
     sl_json_u64(p, "written_bytes", r->written_bytes);
     sl_json_u64(p, "unbuilt_packs", r->unbuilt_packs);
@@ -229,13 +234,13 @@ static sl_rc run(struct sl_cli *c, const struct sl_repair *job, struct sl_err *e
     warn(c, &r);
     if (prints) {
         print(&c->out, &r, job->dry_run);
-        sl_cli_print_health(c, &r.health);
+        sl_cli_print_health(c, &r.health, &r.detail);
     }
     write_json(p, &r, job->dry_run);
-    sl_cli_health_json(c, p, &r.health);
+    sl_cli_health_json(c, p, &r.health, &r.detail);
     if (r.health.level == SL_HEALTH_GOOD)
         return rc;
-    sl_cli_health_text(c, &r.health, line, sizeof line);
+    sl_cli_health_text(c, &r.health, &r.detail, line, sizeof line);
     if (prints)
         sl_cli_printed(&c->out, line);
     return sl_fail(err, rc, "%s", line);
@@ -261,10 +266,10 @@ static sl_rc give_up(struct sl_cli *c, const struct sl_give_up *job, struct sl_e
                         job->dry_run ? _("the lost journal entries would be given up\n")
                                      : _("the lost journal entries are given up: this key folder "
                                          "no longer counts them. Nothing was deleted\n"));
-    sl_cli_print_health(c, &done.health);
+    sl_cli_print_health(c, &done.health, &done.detail);
     sl_json_bool(p, "dry_run", job->dry_run);
     sl_json_word(p, "number", done.number);
-    sl_cli_health_json(c, p, &done.health);
+    sl_cli_health_json(c, p, &done.health, &done.detail);
     return SL_OK;
 }
 

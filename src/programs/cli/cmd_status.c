@@ -82,7 +82,8 @@ static bool lacks_landlock(const struct sl_status *s)
     return false;
 }
 
-static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted)
+static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted,
+                          uint32_t blocked)
 {
     sl_cli_print(o, "%s", _("keepers:\n"));
     for (unsigned i = 0; i < s->keeper_count; i++) {
@@ -94,7 +95,10 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint3
                      : sl_cli_keeper_troubled(k)      ? _("some data is missing")
                                                       : _("reachable"));
         print_line(o, &s->lines[i]);
-        if ((distrusted >> i & 1) != 0 && !k->lost)
+        if ((blocked >> i & 1) != 0 && !k->lost)
+            sl_cli_sentence(o, "%s",
+                            _("    the last attempt to repair it from this key folder failed\n"));
+        else if ((distrusted >> i & 1) != 0 && !k->lost)
             sl_cli_sentence(
                 o, "%s",
                 _("    some of its data was found damaged or disputed: run safelight repair\n"));
@@ -234,7 +238,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
     sl_cli_sentence(
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
         r->number, sl_cli_date(r->claimed).text,
-        sl_amount_of(r->at_most > 0 ? r->at_most : r->bytes).text, sl_cli_show(r->author).text,
+        sl_amount_of(r->at_most > 0 ? r->at_most : r->bytes).text,
+        sl_cli_show(r->author[0] != '\0' ? r->author : _("unknown key")).text,
         r->kept            ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
@@ -265,7 +270,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         sl_cli_sentence(o, "%s",
                         _("    given up as beyond repair: the film's health rating does not count "
                           "this roll\n"));
-    if (r->keepers_full < s->need && roll->small_copies)
+    if (r->keepers_full < s->need && roll->small_copies && roll->health.level < SL_HEALTH_DAMAGED)
         sl_cli_print(o, "%s",
                      _("    all its proxy clips (low-resolution copies) have arrived; the "
                        "originals have not yet\n"));
@@ -283,8 +288,8 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *
         o, "%s",
         s->roll_count > 0
             ? _("rolls (to see whether a card is safe to format: safelight status NUMBER):\n")
-        : s->shut_parts == 0 ? _("no rolls\n")
-                             : "");
+        : s->shut_parts + s->revoked_count == 0 ? _("no rolls\n")
+                                                : "");
     for (size_t i = 0; i < s->roll_count; i++) {
         struct roll r;
         SL_TRY(roll_at(all, i, &r, err));
@@ -307,14 +312,18 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
             o, "%s",
             _("rolls written with a revoked key, by its owner or by someone who seized it\n"
               "  the owner may have been told that the card is safe to format: ask them\n"
-              "  the administrator can trust a single roll with the command below it:\n"));
+              "  the administrator can trust a single roll with the command below it, or reject it "
+              "by adding --reject:\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         struct sl_revoked_roll r;
         SL_TRY(sl_status_revoked_at(all.rolls, i, &r, err));
         struct sl_cli_shown locker = sl_cli_show(r.is.locker), roll = sl_cli_show(r.is.roll);
         sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r.is.readable ? "/" : "",
                      roll.text, r.is.whole ? _("complete") : _("incomplete"),
-                     sl_cli_show(r.is.author).text, sl_cli_date(r.claimed).text);
+                     sl_cli_show(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
+                     sl_cli_date(r.claimed).text);
+        if (r.rejected)
+            sl_cli_print(o, "%s", _("    rejected by the administrator\n"));
         if (r.entry[0] != '\0')
             sl_cli_print(o, "    %s%.32s\n", command, r.entry);
         else
@@ -330,6 +339,11 @@ static uint32_t distrusted_in(struct shown all)
     return all.s->can_read ? sl_status_health(all.rolls)->distrusted : 0;
 }
 
+static uint32_t blocked_in(struct shown all)
+{
+    return all.s->can_read ? sl_status_health_detail(all.rolls)->blocked : 0;
+}
+
 static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
 {
     const struct sl_status *s = all.s;
@@ -340,8 +354,8 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
                     "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
                     s->need),
                  sl_cli_show(s->production).text, s->need, sl_cli_counted(s), s->locker_count);
-    print_keepers(o, s, distrusted_in(all));
-    sl_cli_print_raids(c, s, distrusted_in(all));
+    print_keepers(o, s, distrusted_in(all), blocked_in(all));
+    sl_cli_print_raids(c, s, distrusted_in(all), blocked_in(all));
     print_people(o, s);
     sl_cli_only_key(c, s->only_key);
     if (lacks_landlock(s))
@@ -418,6 +432,7 @@ static sl_rc write_revoked(struct sl_json_pen *p, struct shown all, struct sl_er
         write_roll(p, &r.is);
         sl_json_i64(p, "claimed", r.claimed);
         sl_json_word(p, "entry", r.entry);
+        sl_json_bool(p, "rejected", r.rejected);
         sl_json_end(p);
     }
     sl_json_end(p);
@@ -476,9 +491,9 @@ static void write_json(const struct sl_cli *c, struct sl_json_pen *p, struct sho
     sl_json_u64(p, "over_heads", s->over_heads);
     sl_json_u64(p, "namesakes", s->namesakes);
     write_people(p, s);
-    sl_cli_raids_json(c, p, s, distrusted_in(all));
+    sl_cli_raids_json(c, p, s, distrusted_in(all), blocked_in(all));
     if (s->can_read)
-        sl_cli_health_json(c, p, sl_status_health(all.rolls));
+        sl_cli_health_json(c, p, sl_status_health(all.rolls), sl_status_health_detail(all.rolls));
     sl_json_array(p, "keepers");
     for (unsigned i = 0; i < s->keeper_count; i++) {
         sl_json_object(p, NULL);
@@ -503,7 +518,7 @@ static sl_rc show(void *who, const struct sl_status *s, const struct sl_status_r
     write_json(c, pen, all);
     SL_TRY(sl_cli_old_key_use(c, rolls, pen, err));
     if (s->can_read)
-        sl_cli_print_health(c, sl_status_health(rolls));
+        sl_cli_print_status_health(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls(pen, all, err));
     return write_revoked(pen, all, err);
 }

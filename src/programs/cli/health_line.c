@@ -12,8 +12,9 @@
 #include "cli/cmd.h"
 
 static const char *const LEVELS[] = { "good", "unknown", "weak", "damaged", "disputed" };
-static const char *const STEPS[] = { "none",       "repair",  "send",    "reconnect",
-                                     "add-keeper", "salvage", "restore", "mark-lost" };
+static const char *const STEPS[] = { "none",       "repair",     "send",    "reconnect",
+                                     "add-keeper", "salvage",    "restore", "mark-lost",
+                                     "fill",       "fix-keeper", "give-up", "decide" };
 
 struct line {
     char *text;
@@ -32,9 +33,15 @@ static SL_PRINTF(2, 3) void append(struct line l, const char *fmt, ...)
 
 /* ---- the level and its reason ---- */
 
-static void describe_weak(struct line l, const struct sl_health *h, const char *roll)
+static void describe_weak(struct line l, const struct sl_health *h,
+                          const struct sl_health_detail *d, const char *roll)
 {
-    if (!h->restorable && roll[0] != '\0')
+    if (d->entry[0] != '\0')
+        append(l,
+               _("health: weak: roll %s was written with a revoked or unknown key, and is not "
+                 "repaired until the administrator trusts it"),
+               roll);
+    else if (!h->restorable && roll[0] != '\0')
         append(l, _("health: weak: the reachable keepers have too little of roll %s to restore it"),
                roll);
     else if (!h->restorable)
@@ -61,7 +68,7 @@ static void describe_damaged(struct line l, const struct sl_health *h, const cha
         append(l, "%s", _("health: damaged: no keeper has a good copy of some journal entries"));
 }
 
-static void describe(struct line l, const struct sl_health *h)
+static void describe(struct line l, const struct sl_health *h, const struct sl_health_detail *d)
 {
     const struct sl_cli_shown roll = sl_cli_show(h->roll);
 
@@ -74,12 +81,17 @@ static void describe(struct line l, const struct sl_health *h)
                sl_cli_date(h->verified_since).text);
         break;
     case SL_HEALTH_UNKNOWN:
-        append(l,
-               _("health: unknown: %u %% of the data was not verified by this key folder in the "
-                 "last 12 months"),
-               h->unverified_percent);
+        if (h->roll[0] != '\0')
+            append(l, _("health: unknown: too few copies of roll %s were ever verified"),
+                   roll.text);
+        else
+            append(
+                l,
+                _("health: unknown: %u %% of the data was not verified by this key folder in the "
+                  "last 12 months"),
+                h->unverified_percent);
         break;
-    case SL_HEALTH_WEAK: describe_weak(l, h, roll.text); break;
+    case SL_HEALTH_WEAK: describe_weak(l, h, d, roll.text); break;
     case SL_HEALTH_DAMAGED: describe_damaged(l, h, roll.text); break;
     case SL_HEALTH_DISPUTED:
         if (h->packs > 0)
@@ -93,27 +105,65 @@ static void describe(struct line l, const struct sl_health *h)
     if (h->given_up > 0)
         append(l, _("; rolls given up as lost, and not counted: %llu"),
                (unsigned long long)h->given_up);
+    if (d->undecided > 0 && d->entry[0] == '\0')
+        append(l, _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
+               (unsigned long long)d->undecided);
+    for (unsigned i = 0; i < d->unreachable_count; i++)
+        if (h->next != SL_STEP_RECONNECT || strcmp(d->unreachable[i], h->keeper) != 0)
+            append(l, _("; keeper '%s' is unreachable"), sl_cli_show(d->unreachable[i]).text);
 }
 
 /* ---- the next step ---- */
 
 /* Writes the command of the next step, or "" if it has none that this home can run. */
-static void command_of(const struct sl_cli *c, const struct sl_health *h, char *ret)
+static void command_of(const struct sl_cli *c, const struct sl_health *h,
+                       const struct sl_health_detail *d, char *ret)
 {
     ret[0] = '\0';
     if (h->next == SL_STEP_REPAIR)
         sl_cli_command(c, "repair", "", ret);
     else if (h->next == SL_STEP_SALVAGE && h->roll[0] == '\0')
         sl_cli_command(c, "repair --lost-entries", "", ret);
-    else if (h->next == SL_STEP_SALVAGE)
+    else if (h->next == SL_STEP_SALVAGE || h->next == SL_STEP_GIVE_UP)
         sl_cli_command(c, "repair --lost ", h->number, ret);
     else if (h->next == SL_STEP_RECONNECT || h->next == SL_STEP_MARK_LOST)
         sl_cli_command(c, "keeper lost ", sl_typed(h->keeper).text, ret);
-    else if (h->next == SL_STEP_ADD_KEEPER)
+    else if (h->next == SL_STEP_FILL)
+        sl_cli_command(c, "keeper fill ", sl_typed(h->keeper).text, ret);
+    else if (h->next == SL_STEP_DECIDE)
+        sl_cli_command(c, h->restorable ? "kit believe " : "kit believe --reject ", d->entry, ret);
+    else if (h->next == SL_STEP_ADD_KEEPER ||
+             (h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_STORAGE))
         sl_cli_command(c, "keeper add ", "NAME=PLACE", ret);
 }
 
-static void advise(struct line l, const struct sl_health *h, const char *command)
+static void advise_on_obstacle(struct line l, const struct sl_health_detail *d, const char *keeper,
+                               const char *command)
+{
+    if (d->obstacle == SL_OBSTACLE_STORAGE)
+        append(l,
+               _("; keeper '%s' could not store anything. Next: give it free space and write "
+                 "access before you repair again, or have the administrator add a keeper: %s"),
+               keeper, command);
+    else
+        append(l,
+               _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
+                 "repair it, and verify here afterwards"),
+               keeper);
+}
+
+static void advise_decision(struct line l, const struct sl_health *h, const char *command)
+{
+    append(l,
+           h->restorable ? _(". Next: ask the crew whether the roll is theirs. The administrator "
+                             "then runs this, adding --reject if it is not: %s")
+                         : _("; no keeper has its beginning. Next: offload the card again if it is "
+                             "yours. The administrator then runs: %s"),
+           command);
+}
+
+static void advise(struct line l, const struct sl_health *h, const struct sl_health_detail *d,
+                   const char *command)
 {
     const struct sl_cli_shown keeper = sl_cli_show(h->keeper);
 
@@ -129,7 +179,11 @@ static void advise(struct line l, const struct sl_health *h, const char *command
         break;
     case SL_STEP_REPAIR: append(l, _(". Next: %s"), command); break;
     case SL_STEP_SEND:
-        append(l, "%s", _(". Next, on the machine that offloaded the roll: safelight send"));
+        append(l,
+               _(". Next, on the machine that offloaded the roll: safelight send. If that machine "
+                 "is gone or has nothing to send, the rest is lost: offload the card again, then "
+                 "run: safelight repair --lost %s"),
+               h->number);
         break;
     case SL_STEP_RECONNECT:
         append(l, _(". Next: connect that keeper, or if it is gone for ever: %s"), command);
@@ -138,6 +192,8 @@ static void advise(struct line l, const struct sl_health *h, const char *command
         append(l, _(". Next, the administrator adds a keeper on another disk: %s"), command);
         break;
     case SL_STEP_SALVAGE:
+        if (d->spooled)
+            append(l, "%s", _("; the rest is in this key folder's spool, so keep this key folder"));
         append(l,
                h->roll[0] != '\0'
                    ? _(". Next: try 'safelight restore', which may still recover the roll; offload "
@@ -152,40 +208,78 @@ static void advise(struct line l, const struct sl_health *h, const char *command
     case SL_STEP_MARK_LOST:
         append(l, _("; keeper '%s' holds forged data. Next: %s"), keeper.text, command);
         break;
-    default: break;
+    case SL_STEP_FILL:
+        append(l, _(". Next, copy what keeper '%s' lacks from the connected keepers: %s"),
+               keeper.text, command);
+        break;
+    case SL_STEP_FIX_KEEPER: advise_on_obstacle(l, d, keeper.text, command); break;
+    case SL_STEP_GIVE_UP:
+        append(l,
+               _("; the key that offloaded it is revoked. Next, unless that machine can still run "
+                 "'safelight send': offload the card again, then run: %s"),
+               command);
+        break;
+    case SL_STEP_DECIDE: advise_decision(l, h, command); break;
     }
 }
 
-void sl_cli_health_text(const struct sl_cli *c, const struct sl_health *h, char *ret, size_t size)
+void sl_cli_health_text(const struct sl_cli *c, const struct sl_health *h,
+                        const struct sl_health_detail *d, char *ret, size_t size)
 {
     char command[SL_CLI_COMMAND_BYTES];
 
     ret[0] = '\0';
-    command_of(c, h, command);
-    describe((struct line){ ret, size }, h);
-    advise((struct line){ ret, size }, h, command);
+    command_of(c, h, d, command);
+    describe((struct line){ ret, size }, h, d);
+    advise((struct line){ ret, size }, h, d, command);
 }
 
-void sl_cli_print_health(struct sl_cli *c, const struct sl_health *h)
+void sl_cli_print_health(struct sl_cli *c, const struct sl_health *h,
+                         const struct sl_health_detail *d)
 {
     char text[SL_CLI_HEALTH_BYTES + SL_CLI_COMMAND_BYTES];
 
-    sl_cli_health_text(c, h, text, sizeof text);
+    sl_cli_health_text(c, h, d, text, sizeof text);
     sl_cli_sentence(&c->out, "%s\n", text);
+}
+
+void sl_cli_print_status_health(struct sl_cli *c, const struct sl_health *h,
+                                const struct sl_health_detail *d)
+{
+    char text[SL_CLI_HEALTH_BYTES] = "";
+
+    if (h->next != SL_STEP_DECIDE || !h->restorable) {
+        sl_cli_print_health(c, h, d);
+        return;
+    }
+    describe((struct line){ text, sizeof text }, h, d);
+    sl_cli_sentence(
+        &c->out,
+        _("%s. Next: ask the crew whether the roll is theirs. The administrator then runs its 'kit "
+          "believe' command from the list above, adding --reject if it is not\n"),
+        text);
 }
 
 /* ---- JSON ---- */
 
-void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_health *h)
+const char *sl_cli_obstacle_name(int obstacle)
+{
+    static const char *const NAMES[] = { "none", "credentials", "storage", "names" };
+
+    return NAMES[obstacle];
+}
+
+void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_health *h,
+                        const struct sl_health_detail *d)
 {
     char text[SL_CLI_HEALTH_BYTES + SL_CLI_COMMAND_BYTES];
 
     sl_json_object(p, "health");
     sl_json_word(p, "level", LEVELS[h->level]);
     sl_json_word(p, "next", STEPS[h->next]);
-    command_of(c, h, text);
+    command_of(c, h, d, text);
     sl_cli_pen_say(p, "command", text);
-    sl_cli_health_text(c, h, text, sizeof text);
+    sl_cli_health_text(c, h, d, text, sizeof text);
     sl_cli_pen_say(p, "says", text);
     sl_json_u64(p, "keepers", h->keepers);
     sl_json_u64(p, "may_be_lost", h->may_be_lost);
@@ -200,6 +294,16 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const str
     sl_json_bool(p, "restorable", h->restorable);
     sl_cli_pen_name(p, "keeper", "keeper64", h->keeper);
     sl_json_i64(p, "keeper_reached", h->keeper_reached);
+    sl_json_word(p, "obstacle", sl_cli_obstacle_name(d->obstacle));
+    sl_json_u64(p, "undecided", d->undecided);
+    sl_json_word(p, "entry", d->entry);
+    sl_json_array(p, "unreachable");
+    for (unsigned i = 0; i < d->unreachable_count; i++) {
+        sl_json_object(p, NULL);
+        sl_cli_pen_name(p, "name", "name64", d->unreachable[i]);
+        sl_json_end(p);
+    }
+    sl_json_end(p);
     sl_json_end(p);
 }
 

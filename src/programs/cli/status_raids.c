@@ -45,6 +45,7 @@ struct steps {
     each_command *each;
     void *who;
     uint32_t distrusted; /* keepers with damage, which filling does not mend */
+    uint32_t blocked;    /* keepers at which the last repair or fill failed */
 };
 
 void sl_cli_command(const struct sl_cli *c, const char *words, const char *name, char *ret)
@@ -102,10 +103,11 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
         waits |= (s->here >> i & 1) != 0 && s->lines[i].waiting > 0;
     if (waits)
         step(to, "send", "", NULL);
-    if ((to->distrusted & s->here) != 0)
+    if ((to->distrusted & ~to->blocked & s->here) != 0)
         step(to, "repair", "", NULL);
     for (unsigned i = 0; i < s->keeper_count && s->can_read; i++)
-        if (((s->here & ~s->have_all & ~to->distrusted) >> i & 1) != 0 && s->lines[i].waiting == 0)
+        if (((s->here & ~s->have_all & ~to->distrusted & ~to->blocked) >> i & 1) != 0 &&
+            s->lines[i].waiting == 0)
             step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
     if (needs_new_keeper(s))
         step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the administrator"));
@@ -156,9 +158,10 @@ static void print_away(struct sl_cli *c, const struct sl_status *s)
                           "offloaded again\n"));
 }
 
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted)
+void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted,
+                        uint32_t blocked)
 {
-    struct steps to = { c, print_step, &c->out, distrusted };
+    struct steps to = { c, print_step, &c->out, distrusted, blocked };
     const struct sl_cli_keepers keepers = keepers_of(s);
 
     for (unsigned i = 0; i < s->raid_count; i++)
@@ -181,9 +184,9 @@ static void write_step(void *who, const char *command, const char *of_whom)
 }
 
 void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
-                       uint32_t distrusted)
+                       uint32_t distrusted, uint32_t blocked)
 {
-    struct steps to = { c, write_step, p, distrusted };
+    struct steps to = { c, write_step, p, distrusted, blocked };
     const struct sl_cli_keepers keepers = keepers_of(s);
 
     sl_cli_raid_list_json(p, s->raids, s->raid_count, &keepers);

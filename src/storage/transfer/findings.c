@@ -402,6 +402,22 @@ uint64_t sl_findings_given_up_entries(struct sl_findings *f)
 
 /* ---- whole keepers ---- */
 
+enum sl_repair_obstacle sl_findings_obstacle(struct sl_findings *f, size_t place)
+{
+    for (unsigned i = SL_OBSTACLE_NAMES; f != NULL && i != SL_OBSTACLE_NONE; i--)
+        if (is_set(f, &f->vault->keepers[place].id, SL_FOUND_OBSTACLE,
+                   (struct sl_item){ .number = i }, 1))
+            return (enum sl_repair_obstacle)i;
+    return SL_OBSTACLE_NONE;
+}
+
+void sl_findings_set_obstacle(struct sl_findings *f, size_t place, enum sl_repair_obstacle now)
+{
+    for (unsigned i = SL_OBSTACLE_NAMES; f != NULL && i != SL_OBSTACLE_NONE; i--)
+        set(f, &f->vault->keepers[place].id, SL_FOUND_OBSTACLE, (struct sl_item){ .number = i },
+            i == (unsigned)now);
+}
+
 static struct sl_keeper_record get_record(struct sl_findings *f, size_t place)
 {
     struct sl_keeper_record record = { 0 };

@@ -411,7 +411,7 @@ sl_rc sl_send_waiting(const struct sl_sending_in *asked, struct sl_sent *ret, st
     *ret = (struct sl_sent){ 0 };
     SL_TRY(sl_gate_new(&in.gate, err));
     for (unsigned i = 0; i < in.vault->keeper_count; i++)
-        if (!sl_vault_lost(in.vault, i))
+        if (!sl_vault_lost(in.vault, i) && (in.skipped >> i & 1) == 0)
             in.lanes[in.lane_count++].place = i;
     in.rooms = in.lane_count < SEND_ROOMS ? in.lane_count : SEND_ROOMS;
     sl_rc rc = send_all(&in, ret, err);

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The part of the health that concerns rolls of revoked and unknown keys. Such a roll is not
+ * repaired, although its card may have been formatted. The health is therefore weak until the
+ * administrator has trusted or rejected it (REPAIR-8).
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "audit/health_survey.h"
+#include "format/control_bodies.h"
+#include "journal/decisions.h"
+
+static sl_rc can_be_trusted(const struct sl_journal *j, const struct sl_journal_entry *last,
+                            bool *ret, struct sl_err *err)
+{
+    struct sl_revoked_deed *sessions = calloc(1, sizeof *sessions); /* some 56 KiB */
+
+    SL_TRY(sl_have(sessions, err));
+    *ret = sl_journal_believable(j, last, sessions, NULL) == SL_OK;
+    free(sessions);
+    return sl_journal_sound(j, err);
+}
+
+sl_rc sl_survey_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll, int *keeper,
+                          struct sl_err *err)
+{
+    const uint32_t away = s->keepers.away & ~s->keepers.lost;
+    struct sl_roll_decision decision;
+    size_t first = 0;
+
+    SL_TRY(sl_undecided_rolls(s->journal, &s->detail.undecided, &first, err));
+    if (s->detail.undecided == 0 || h->level >= SL_HEALTH_WEAK)
+        return SL_OK;
+    const struct sl_roll undecided = sl_roll_at(s->journal, first);
+    SL_TRY(sl_decision_on_roll(s->journal, &undecided, &decision, err));
+    h->restorable = false;
+    if (undecided.part_count > 0)
+        SL_TRY(can_be_trusted(s->journal, &decision.part, &h->restorable, err));
+    const bool waits = !h->restorable && away != 0;
+    h->level = SL_HEALTH_WEAK;
+    h->next = waits ? SL_STEP_RECONNECT : SL_STEP_DECIDE;
+    h->may_be_lost = 0;
+    h->rolls = s->detail.undecided;
+    memcpy(s->detail.entry, decision.id, sizeof s->detail.entry);
+    *roll = first;
+    *keeper = waits ? __builtin_ctz(away) : -1;
+    return SL_OK;
+}

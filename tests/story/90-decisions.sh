@@ -1,0 +1,62 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: a revocation cancels no roll and no withdrawal of consent silently. The
+# administrator decides, and a thief cannot block for ever (DEED-31, DEED-32).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/health.sh"
+
+friend() { "$SAFELIGHT" --home "$work/friend" "$@"; }
+testify() { echo "$1" >text.txt && friend record add text.txt --to sound 2>&1 |
+    grep -owE '[0-9a-f]{12}' | head -n 1; }
+exports() { rm -rf out && leaves "$1" abroad record export --for "$2" --out out ${3:+"$3"}; }
+advised_id() { grep -oE '[0-9a-f]{32}' .heard | head -n 1; }
+prepare() {
+    found 3 1 && friend person new --name friend --out friend.card --no-passphrase &&
+        abroad invite friend.card --grant sound && friend person accept friend.invite &&
+        one=$(testify "first text") && two=$(testify "second text") &&
+        friend record sort "$one" --heard self --may court &&
+        friend record sort "$two" --heard self --may court
+}
+work_apart() {
+    unplug 3 && shoot A001 && offload A001 A001 && friend record sort "$one" --may fund &&
+        friend record sort "$two" --may nobody && plug 3 && unplug 1 2 &&
+        abroad kit revoke on-set && abroad person revoke friend && plug 1 2
+}
+prepare >prepared.txt 2>&1 </dev/null
+that the_story__has_two_testimonies is $? 0
+that keys__are_revoked_while_their_work_is_away work_apart
+
+that seized__may_run_again abroad seized on-set
+that repair__is_not_content leaves 7 abroad repair
+that "  and_says_how_to_decide" heard "kit believe"
+that health__waits_for_the_decision health_is weak decide
+roll=$(health_field entry)
+exits 5 a_member__cannot_decide friend kit believe "$roll" --reject
+exits 2 two_decisions__are_refused abroad kit believe "$roll" --reject --reject-all
+exits 2 reject__goes_only_with_believe abroad kit revoke on-set --reject
+that reject__decides abroad kit believe "$roll" --reject
+that "  and_the_health_is_good" health_is good none
+that a_rejected_roll__can_still_be_trusted abroad kit believe "$roll"
+that a_thief__writes offload A001 T001
+that reject_unknown__is_recorded abroad kit believe --reject-unknown
+that "  and_leaves_a_revoked_key_undecided" health_is weak decide
+that reject_all__decides abroad kit believe "$(health_field entry)" --reject-all
+that the_thief__writes_again offload A001 T002
+that "  and_blocks_nothing" abroad repair
+unplug 1 2
+that the_trusted_roll__was_repaired comes_back A001 back
+plug 1 2
+
+that export__waits_for_the_decision exports 5 court "$two"
+that one_withdrawal__is_rejected abroad kit believe "$(advised_id)" --reject
+that export__goes_on exports 0 court
+withdrawal=$(advised_id)
+exits 1 "  without_the_undecided_testimony" grep -r "first text" out
+that the_other_withdrawal__is_accepted abroad kit believe "$withdrawal"
+exits 5 "  for_good" abroad kit believe "$withdrawal" --reject
+that "  and_counts" exports 5 court "$one"
+that "  but_allows_nothing_new" exports 5 fund "$one"
+that the_witness__consents_again abroad record sort "$one" --may court
+that "  and_is_exported" exports 0 court "$one"
+the_end

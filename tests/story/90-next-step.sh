@@ -1,0 +1,68 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: with disks apart, the health is that of the weakest roll, and its next step
+# helps (REPAIR-1, REPAIR-10, REPAIR-11, REPAIR-12).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/health.sh"
+
+start() { rm -rf keepers abroad on-set && found "$@" && abroad repair; }
+shards() { find "keepers/$1" -type f -path '*/f/*'; }
+shoot A001 && shoot A002
+
+that the_story__has_any_1_of_3 start 3 1
+unplug 3
+that a_card__is_safe_on_two_disks offload A001 A001
+that health__names_the_missing_disk health_is good none
+that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is unreachable" status.json
+plug 3 && unplug 2
+exits 7 repair__waits_without_a_spare_copy abroad repair
+that status__advises_a_fill_instead health_is weak fill
+that "  which_works" follow_advice
+that "  and_ends_the_danger" health_is good none
+that a_member__offloads_with_a_disk_away abroad offload A002 --to camera --roll A002
+plug 2 && unplug 3
+that repair__sends_the_spool_first leaves 0 abroad repair
+that "  and_says_so" heard "were sent"
+
+that the_story__has_any_1_of_2 start 2 1
+unplug 2
+exits 7 a_card__reaches_one_disk offload A001 A001
+plug 2
+that the_rest__arrives_later on_set send
+that an_earlier_round__does_not_cover_the_roll health_is unknown repair
+that "  which_is_named" is "$(health_field roll)" camera/A001
+that repair__verifies_it abroad repair
+for place in 5001 5002 5003 5004; do
+    for file in $(shards 1); do chmod u+w "$file" && flip "$file" $place; done
+    abroad repair >/dev/null 2>&1
+done
+that status__does_not_advise_the_repair_that_failed health_is weak add-keeper
+exits 1 "  in_any_list" grep ' repair"' status.json
+shards 2 | xargs rm -f
+abroad check >/dev/null 2>&1
+that a_loss__is_not_called_an_upload health_is damaged salvage
+
+that the_story__has_any_2_of_3 start 3 2
+unplug 2 3
+exits 7 an_attempt__reaches_one_disk offload A001 A001
+plug 2 3
+that status__asks_for_the_rest health_is weak send
+that the_laptop__is_seized abroad seized on-set
+that status__advises_giving_up health_is weak give-up
+that "  which_works" follow_advice
+that "  and_ends_the_warning" abroad repair
+unplug 3
+exits 6 the_laptop__sends_after_all on_set send
+that the_roll__counts_again health_is weak reconnect
+exits 5 "  and_cannot_be_given_up" abroad repair --lost A001
+
+that the_story__starts_again start 2 1
+clip big/CLIP/B001.MXF 5
+unplug 2
+exits 7 two_packs__reach_one_disk offload big B001
+plug 2
+that the_rest__arrives on_set send
+exits 7 a_small_budget__reads_half_of_the_roll abroad repair --budget 4M
+that the_round__covers_it_over_two_runs abroad repair --budget 4M
+the_end
