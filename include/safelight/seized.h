@@ -37,6 +37,23 @@ void sl_old_key_use_clear(struct sl_old_key_use *use);
 sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_key_use *ret,
                             struct sl_err *err);
 
+/* ---- lockers that should be replaced ---- */
+
+struct sl_locker_exposure { /* a locker that still takes new footage */
+    char locker[65];
+    char reader[65]; /* a person whose key is revoked */
+    bool certain;    /* false: the key may have unlocked it with a request in a file */
+};
+struct sl_exposure {
+    size_t locker_count, locker_room;
+    struct sl_locker_exposure *lockers;
+    struct sl_old_key_use writers; /* the kits that may write to them; no rolls */
+};
+void sl_exposure_clear(struct sl_exposure *exposure);
+/* Call this from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
+sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,
+                         struct sl_err *err);
+
 /* ---- "seized" ---- */
 
 struct sl_seized {
@@ -44,7 +61,9 @@ struct sl_seized {
     const char *name;           /* of a person or kit, or at least 8 hex digits of their key */
     const char *const *lockers; /* more lockers to replace, besides those in the journal */
     size_t locker_count;
-    bool dry_run; /* report what would be done, and write no entry */
+    bool dry_run;            /* report what would be done, and write no entry */
+    const char *const *only; /* if there are any: replace only these, and `lockers` */
+    size_t only_count;
 };
 
 enum sl_seized_role {
@@ -62,6 +81,7 @@ enum sl_seized_state {
     SL_SEIZED_PLANNED,  /* not replaced yet: a dry run, or the run failed before this locker */
     SL_SEIZED_WAITING,  /* replaced, but too few keepers have the new key: no kit can be made yet */
     SL_SEIZED_REPLACED,
+    SL_SEIZED_LEFT_OUT, /* not replaced by this run, because of `only` */
 };
 
 struct sl_seized_locker {
@@ -69,7 +89,8 @@ struct sl_seized_locker {
     char replacement[65]; /* "" if there is none */
     char kit_name[65];    /* the name to give to `kit` and `offload --to`; it never changes */
     enum sl_seized_state state;
-    bool again; /* the replacement existed before this run */
+    bool again;   /* the replacement existed before this run */
+    bool certain; /* false: nothing shows that the key could read it, but nothing rules it out */
 };
 
 struct sl_seized_done {
@@ -83,10 +104,12 @@ struct sl_seized_done {
     struct sl_old_key_use old;        /* the kits to replace; no rolls */
     unsigned keeper_count;
     char keepers[32][65]; /* the servers: the thief may know their credentials */
+    unsigned silent_count;
+    char silent[32][65]; /* the keepers that did not answer, and are not marked lost */
 };
 void sl_seized_done_clear(struct sl_seized_done *done);
 
-/* Revoke a member or kit, and replace each locker that the member, or a former administrator, could
+/* Revoke a member or kit, and replace each locker that the member, or a former administrator, may
  * read. No other kit is revoked. Call it again to continue: nothing is created twice. *ret says how
  * far it came, and the caller clears it, even after a failure.
  *

@@ -14,11 +14,10 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
-#include "context/later_lockers.h"
 #include "context/production.h"
 #include "context/quorum.h"
+#include "context/recipients.h"
 #include "home/state.h"
-#include "journal/later_lockers.h"
 #include "members/home_copies.h"
 #include "offload/proxies.h"
 #include "transfer/spool.h"
@@ -38,62 +37,55 @@ static sl_rc without_bits(const struct sl_vault *v, const struct sl_offload *job
     return SL_OK;
 }
 
-static void say_nothing(void *, enum sl_level, const char *)
+/* An offload that does not depend on the journal only looks for changes. If the key has no known
+ * copy, nobody else should have made any, so it does not wait for a server. */
+static enum sl_reading reading_for(const struct sl_vault_open *o)
 {
-}
-
-/* Another home of the administrator may have replaced the locker. Only then is the whole journal
- * loaded, which also takes the grant of the replacement. Without keepers, the offload goes on. */
-static void learn_replacements(struct sl *sl, struct sl_vault_open *o, const char *name)
-{
-    const struct sl_vault *v = o->vault;
-    const int locker = name != NULL ? sl_vault_locker(v, name) : -1;
-    struct sl_reporter silent = o->voice;
-    SL_AUTO_FREE(journal) *j = NULL;
-
-    if (v->role != SL_ROLE_MAKER || v->person == NULL || v->care_identity == NULL ||
-        sl_copies_key(o->home, v) == SL_KEY_HERE)
-        return;
-    if (locker >= 0 && v->locker_identities[locker] == NULL) /* doubt_offload() loads it */
-        return;
-    silent.say = say_nothing;
-    silent.progress = NULL;
-    if (sl_journal_load_people(o->home, v, SL_PATIENCE_GLANCE, &silent, &j, NULL) != SL_OK)
-        return;
-    bool unusable = false;
-    for (size_t i = 0; i < j->later.count; i++) {
-        const int place = sl_vault_locker_of(v, &j->later.at[i].said.id, 0);
-        unusable |= place < 0 || !sl_later_may_write(v, place);
-    }
-    sl_journal_free(SL_TAKE(j));
-    if (unusable)
-        (void)sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &o->journal, NULL);
+    if (!sl_vault_holds_lockers(o->vault))
+        return SL_READ_GLANCE;
+    return sl_copies_key(o->home, o->vault) == SL_KEY_HERE ? SL_READ_LOCAL_CHANGES
+                                                           : SL_READ_CHANGES;
 }
 
 /* Footage that is sealed to a key which nobody can put together is lost with the card, and nobody
  * looks for what a revoked key wrote. Kits cannot ask: who makes one is asked then. */
-static const char *doubt_offload(struct sl *sl, struct sl_vault_open *o, int locker)
+static const char *doubt_offload(const struct sl_production_state *s, int locker)
 {
-    const struct sl_vault *v = o->vault;
-    bool trustees = v->quorum_bytes > 0 && v->locker_identities[locker] == NULL;
+    const struct sl_vault *v = s->open->vault;
 
-    if (v->care_identity == NULL || (!trustees && v->role != SL_ROLE_MEMBER))
-        return NULL;
-    sl_rc rc = o->journal != NULL
-                   ? SL_OK
-                   : sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &o->journal, NULL);
-    struct sl_journal *j = o->journal;
-    if (rc == SL_OK)
-        sl_onward_carry(sl, j);
-    if (rc == SL_OK && sl_vault_is_revoked(v, j))
+    if (s->known != NULL && sl_vault_is_revoked(v, s->known))
         return _("the key of this key folder is revoked: its offloads are untrusted until the "
                  "administrator accepts them");
-    if (!trustees)
+    if (v->care_identity == NULL || v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
         return NULL;
-    if (rc != SL_OK)
+    if (s->journal == NULL)
         return _("cannot check that enough trustees can unlock the locker: no keeper answers");
-    sl_vault_doubt(v, j, o->doubt);
-    return o->doubt;
+    sl_vault_doubt(v, s->journal, s->open->doubt);
+    return s->open->doubt;
+}
+
+static sl_rc choose_locker(struct sl *sl, struct sl_vault_open *o, const char *name,
+                           struct sl_offload_in *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production_state) state = { 0 };
+    struct sl_err why = { 0 }, warning = { 0 };
+
+    /* A journal that cannot be read must not keep a card from being copied. */
+    const sl_rc rc = sl_production_read(sl, o, reading_for(o), &state, &why);
+    if (rc != SL_OK && rc != SL_E_CANCELLED)
+        sl_tell(sl, SL_SAY_WARNING, _("cannot check whether the locker was replaced: %s"),
+                why.text);
+    SL_TRY(sl_locker_target_or_old(sl, &state, name != NULL ? name : sl_locker_only(o->vault),
+                                   &ret->locker, &warning, err));
+    ret->exposed = warning.rc != SL_OK;
+    if (ret->exposed)
+        sl_tell(sl, SL_SAY_WARNING, "%s", warning.text);
+    ret->doubt = doubt_offload(&state, ret->locker);
+    if (state.journal != NULL && !state.journal->people) {
+        sl_onward_carry(sl, state.journal);
+        o->journal = SL_TAKE(state.journal);
+    }
+    return SL_OK;
 }
 
 /* Fill in all but card and roll; *ret borrows from *open, which the caller clears, also after a
@@ -126,12 +118,8 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot offload: its footage would not be trusted\n"
                          "  use a kit, or a member's key folder"));
-    learn_replacements(sl, open, job->locker);
-    const char *locker = job->locker != NULL ? job->locker : sl_locker_only(open->vault);
-    SL_TRY(sl_locker_target(sl, open, locker, &ret->locker, err));
+    SL_TRY(choose_locker(sl, open, job->locker, ret, err));
     SL_TRY(without_bits(open->vault, job, &ret->without, err));
-    ret->doubt = doubt_offload(sl, open, ret->locker);
-    sl_journal_warn_replaced(open->journal, ret->locker, &open->voice);
     ret->key_in_memory = sl_copies_key_in_memory(open->home, open->vault);
     if (job->dry_run) /* a real run gives it as a reason */
         sl_copies_warn(sl, open->home, open->vault);

@@ -184,6 +184,13 @@ sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_k
     return rolls->journal != NULL ? sl_old_key_use_find(rolls->journal, ret, err) : SL_OK;
 }
 
+sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,
+                         struct sl_err *err)
+{
+    *ret = (struct sl_exposure){ 0 };
+    return rolls->journal != NULL ? sl_exposure_find(rolls->journal, ret, err) : SL_OK;
+}
+
 /* ---- all else ---- */
 
 static sl_rc count_spool(const struct sl_vault_open *o, struct sl_status *s, struct sl_err *err)

@@ -12,10 +12,11 @@
 #include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
-#include "context/mail_copy.h"
+#include "context/production_state.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
+#include "journal/roles.h"
 #include "members/identity.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
@@ -31,7 +32,8 @@
 struct desk { /* a trustee at work */
     struct sl *sl;
     struct sl_vault_open open;
-    struct sl_journal *journal; /* NULL: no keeper answered */
+    struct sl_journal *journal;       /* NULL: no keeper answered */
+    struct sl_production_state state; /* owns the journal */
     struct sl_quorum quorum;
     struct sl_askers askers;
     struct sl_subjects subjects;
@@ -41,21 +43,24 @@ static void desk_clear(struct desk *d)
 {
     sl_askers_clear(&d->askers);
     sl_text_ids_clear(&d->subjects.statements);
-    sl_journal_free(d->journal);
+    sl_production_state_clear(&d->state);
     sl_vault_open_clear(&d->open);
 }
 
 /* The vault is open: what its production says. */
 static sl_rc desk_lay(struct desk *d, bool by_hand, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    const struct sl_err *why = &d->state.unread;
 
     d->open.people = true;
-    sl_rc rc = sl_vault_journal_or_mail(d->sl, &d->open, &d->journal, &why);
-    if (rc != SL_OK && (!by_hand || rc == SL_E_CANCELLED))
-        return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
-    if (rc != SL_OK)
-        sl_tell(d->sl, SL_SAY_WARNING, "%s", why.text);
+    const sl_rc rc = sl_production_read(d->sl, &d->open, SL_READ_OR_MAIL, &d->state, err);
+    d->journal = d->state.journal;
+    if (rc != SL_OK && (d->state.known == NULL || rc == SL_E_CANCELLED))
+        return rc;
+    if (d->journal == NULL && !by_hand)
+        return sl_fail_kind(err, sl_fail(err, why->rc, "%s", why->text), why->kind);
+    if (d->journal == NULL)
+        sl_tell(d->sl, SL_SAY_WARNING, "%s", why->text);
     SL_TRY(sl_vault_quorum(d->open.vault, &d->quorum, err)); /* others may be in force since */
     d->subjects =
         (struct sl_subjects){ .vault = d->open.vault, .quorum = &d->quorum, .askers = &d->askers };
@@ -156,7 +161,8 @@ static void show(struct desk *d, const struct paper *p, struct sl_request_line *
     sl_asker_of(&d->askers, p->request.requester, &asks);
     line->namesakes = asks.namesakes;
     line->named = asks.named;
-    line->revoked = asks.revoked;
+    line->revoked =
+        d->state.known != NULL && sl_journal_revoked(d->state.known, p->request.requester);
     sl_words_of("request", sl_buf_view(&p->bytes), line->words);
     line->locker = p->subject.name;
     line->reason = p->request.reason;
@@ -534,7 +540,7 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_show(job->in).text);
     if (job->yes)
-        SL_TRY(sl_asker_may_ask(d->journal, d->open.vault, &p->request, job->vouch, err));
+        SL_TRY(sl_asker_may_ask(&d->state, &p->request, job->vouch, err));
     if (sl_asker_is_member(d->journal, d->open.vault, &p->request, who) || job->vouch || !job->yes)
         return SL_OK; /* a no reveals nothing, whoever asked */
     sl_words_of("request", sl_buf_view(&p->bytes), words);

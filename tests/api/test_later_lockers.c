@@ -5,6 +5,7 @@
  */
 #include "api/crew_inside.h"
 #include "context/later_lockers.h"
+#include "context/recipients.h"
 #include "home/later_lockers.h"
 #include "home/secret_files.h"
 #include "journal/later_lockers.h"
@@ -68,7 +69,8 @@ static void no_kit_too_early(struct crew *c, const char *who)
     enter(&in, c, who);
     const struct sl_vault *v = in.o.vault;
     CHECK(v->remembered_count <= 1);
-    const sl_rc rc = sl_locker_targets(in.sl, &in.o, NULL, camera, 1, &lockers, &in.err);
+    const struct sl_production_state offline = sl_production_state_of(&in.o, NULL);
+    const sl_rc rc = sl_locker_targets(in.sl, &offline, camera, 1, &lockers, &in.err);
     if (v->remembered_count == 0) {
         CHECK(rc == SL_OK && strcmp(lockers.names[0], "camera") == 0);
     } else if (rc != SL_OK) {
@@ -256,11 +258,18 @@ static void writes_only_to_setup_lockers(struct crew *c)
     enter(&in, c, CREW_EDITOR);
     const struct sl_vault *v = in.o.vault;
     CHECK(v->locker_count > 40 && v->locker_count < SL_LOCKERS_MAX);
-    CHECK_EQ(sl_locker_target(in.sl, &in.o, "camera", &locker, NULL), SL_OK);
+    struct sl_production_state state;
+    struct sl_err warning;
+    CHECK_EQ(sl_production_read(in.sl, &in.o, SL_READ_KEEPERS, &state, NULL), SL_OK);
+    CHECK_EQ(sl_locker_target_or_old(in.sl, &state, "camera", &locker, &warning, NULL), SL_OK);
     CHECK_EQ(locker, 0);
     for (size_t i = 2; i < v->locker_count; i++)
-        CHECK_EQ(sl_locker_target(in.sl, &in.o, v->lockers[i].alias, &locker, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_locker_targets(in.sl, &in.o, NULL, NULL, 0, &all, NULL), SL_OK);
+        CHECK_EQ(
+            sl_locker_target_or_old(in.sl, &state, v->lockers[i].alias, &locker, &warning, NULL),
+            SL_E_REFUSED);
+    sl_production_state_clear(&state);
+    state = sl_production_state_of(&in.o, NULL);
+    CHECK_EQ(sl_locker_targets(in.sl, &state, NULL, 0, &all, NULL), SL_OK);
     CHECK_EQ(all.count, 2);
     inside_leave(&in);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Uses lockers that were created after setup: adds those that a command can read or names to the
- * open production, and decides which locker new footage is encrypted to. The journal alone never
+ * open production, and decides which of them this home may write to. The journal alone never
  * decides that, so no entry can redirect anybody's footage (LOCKER-6).
  */
 #pragma once
@@ -52,24 +52,10 @@ struct sl_later_proof {
  * (LOCKER-5). */
 sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
                      struct sl_later_proof *ret, struct sl_err *err);
-/* Returns SL_E_RETRY, with the reason code "locker-unproved". */
-sl_rc sl_later_unproved(const struct sl_vault *v, int locker, struct sl_err *err);
-
-/* Returns the name of the only locker that this home writes to, not counting replacements, or NULL
- * if there are several. */
-const char *sl_locker_only(const struct sl_vault *v);
-/* Finds the locker that an offload or a testimony to `name` is encrypted to: its newest replacement
- * that this home may write to, or else itself (LOCKER-9). Keepers are contacted only while a
- * replacement is not ready. */
-sl_rc sl_locker_target(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
-                       struct sl_err *err);
-
-struct sl_kit_lockers {
-    const char *names[SL_LOCKERS_MAX]; /* borrowed from the vault */
-    size_t count;
-};
-/* Does the same for the lockers of a new kit; without names, for all of them. A kit is used for
- * months, so it waits for a replacement that is not ready. `j` may be NULL. */
-sl_rc sl_locker_targets(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j,
-                        const char *const *names, size_t count, struct sl_kit_lockers *ret,
-                        struct sl_err *err);
+/* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL. `then`
+ * has the arguments of the command that finishes the work; NULL means `locker new`. */
+sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int locker,
+                        const char *then, struct sl_err *err);
+/* Moves *locker on to its successor at the same depth, if this home may write to that one
+ * (sl_locker_successor()). With `ready`, the successor must have reached enough keepers. */
+sl_rc sl_later_prefer_successor(struct sl_journal *j, bool ready, int *locker, struct sl_err *err);

@@ -3,10 +3,13 @@
  * Decides which locker new footage, testimony and kits are encrypted to, from the home's own
  * records.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "context/exposure.h"
 #include "context/later_lockers.h"
+#include "context/recipients.h"
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "home/setup_hold.h"
@@ -73,15 +76,36 @@ sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
     return rc;
 }
 
-sl_rc sl_later_unproved(const struct sl_vault *v, int locker, struct sl_err *err)
+sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int locker,
+                        const char *then, struct sl_err *err)
 {
     const char *name = v->lockers[locker].alias;
+    const uint32_t remaining = (uint32_t)((UINT64_C(1) << v->keeper_count) - 1) & ~v->lost;
+    const int needed = (int)v->need + 1, to_add = needed - __builtin_popcount(remaining);
+    char usual[sizeof "locker new " + sizeof sl_typed(name).text];
+    uint32_t copies = 0;
 
-    (void)sl_fail(err, SL_E_RETRY,
-                  _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
-                    "  connect the keepers, then run: safelight locker new %s\n"
-                    "  if a keeper is gone for good, first run: safelight keeper lost NAME"),
-                  name, sl_typed(name).text);
+    (void)snprintf(usual, sizeof usual, "locker new %s", sl_typed(name).text);
+    if (then == NULL)
+        then = usual;
+    if (j != NULL)
+        SL_TRY(sl_journal_later_copies(j, &v->lockers[locker].id, true, &copies, err));
+    const int to_connect = needed - __builtin_popcount(copies);
+    if (to_add > 0)
+        (void)sl_fail(err, SL_E_RETRY,
+                      _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
+                        "and too few are left\n"
+                        "  add %d more: safelight keeper add NAME=PLACE\n"
+                        "  then, with all keepers connected, run: safelight %s"),
+                      name, needed, to_add, then);
+    else
+        (void)sl_fail(err, SL_E_RETRY,
+                      _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
+                        "  connect %d of these keepers: %s\n"
+                        "  or add as many new ones: safelight keeper add NAME=PLACE\n"
+                        "  then run: safelight %s"),
+                      name, to_connect > 0 ? to_connect : 1,
+                      sl_keeper_names_of(v, remaining & ~copies).text, then);
     return sl_fail_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
@@ -118,93 +142,154 @@ const char *sl_locker_only(const struct sl_vault *v)
     return v->lockers[0].alias;
 }
 
-/* *ret may be a locker that is not ready, unless `ready` is set and there is an alternative. */
-static sl_rc follow(const struct sl_vault *v, const struct sl_journal *j, const char *name,
-                    bool ready, int *ret, struct sl_err *err)
-{
-    const struct sl_journal_later *l = name != NULL ? sl_journal_later_named(j, name) : NULL;
-    int named = name != NULL ? sl_vault_locker(v, name) : -1;
-
-    if (named < 0 && l != NULL) {
-        *ret = sl_later_newest(v, &l->family, l->depth, ready);
-        return *ret >= 0 ? SL_OK : not_writable(l->shown, err);
-    }
-    SL_TRY(sl_vault_find_locker(v, name, &named, err));
-    const int newest = sl_later_newest(v, sl_later_family(v, named), v->later[named].depth, ready);
-    *ret = newest >= 0 ? newest : named;
-    return sl_later_may_write(v, *ret) ? SL_OK : not_writable(name, err);
-}
-
 static bool is_waiting(const struct sl_vault *v, int locker)
 {
     return v->later[locker].is && !v->later[locker].ready;
 }
 
-sl_rc sl_locker_target(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
-                       struct sl_err *err)
+sl_rc sl_later_prefer_successor(struct sl_journal *j, bool ready, int *locker, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
-    const struct sl_vault *v = o->vault;
-    int newest = -1;
+    const struct sl_journal_later *successor = NULL;
 
-    SL_TRY(sl_hold_check(o->home, v, err));
-    SL_TRY(follow(v, NULL, name, false, &newest, err));
-    if (is_waiting(v, newest)) /* loading the journal counts its copies again */
-        (void)sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &j, NULL);
-    *ret = newest;
-    /* A copy under an exposed key is better than no copy (LOCKER-11). */
-    if (is_waiting(v, newest) &&
-        (follow(v, NULL, name, true, ret, NULL) != SL_OK || is_waiting(v, *ret)))
-        return sl_later_unproved(v, newest, err);
-    if (*ret != newest) {
-        struct sl_err why = { 0 };
-        (void)sl_later_unproved(v, newest, &why);
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the replacement locker is not ready, so Safelight is still writing to '%s', "
-                  "whose key may be stolen: %s"),
-                v->lockers[*ret].alias, why.text);
-    } else if (strcmp(name, v->lockers[*ret].alias) != 0) {
-        sl_tell(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
-                v->lockers[*ret].alias);
-    }
+    if (j == NULL)
+        return SL_OK;
+    const struct sl_vault *v = j->vault;
+    SL_TRY(sl_locker_successor(j, &v->lockers[*locker].id, &successor, err));
+    const int next = successor != NULL ? sl_vault_locker_of(v, &successor->said.id, 0) : -1;
+    if (next >= 0 && sl_later_may_write(v, next) && !(ready && is_waiting(v, next)) &&
+        sl_id_same(sl_later_family(v, next), sl_later_family(v, *locker)))
+        *locker = next;
     return SL_OK;
 }
 
-static sl_rc add_target(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j,
-                        const char *name, struct sl_kit_lockers *to, struct sl_err *err)
+/* *ret may be a locker that is not ready, unless `ready` is set and there is an alternative. */
+static sl_rc follow(const struct sl_production_state *s, int locker, bool ready, int *ret,
+                    struct sl_err *err)
 {
-    const struct sl_vault *v = o->vault;
+    const struct sl_vault *v = s->open->vault;
+    const int newest =
+        sl_later_newest(v, sl_later_family(v, locker), v->later[locker].depth, ready);
+
+    *ret = newest >= 0 ? newest : locker;
+    return sl_later_prefer_successor(s->known, ready, ret, err);
+}
+
+static sl_rc follow_name(const struct sl_production_state *s, const char *name, bool ready,
+                         int *ret, struct sl_err *err)
+{
+    const struct sl_vault *v = s->open->vault;
+    const struct sl_journal_later *l = name != NULL ? sl_journal_later_named(s->known, name) : NULL;
+    int named = name != NULL ? sl_vault_locker(v, name) : -1;
+
+    SL_TRY(sl_hold_check(s->open->home, v, err));
+    if (named < 0 && l != NULL) {
+        *ret = sl_later_newest(v, &l->family, l->depth, ready);
+        return *ret >= 0 ? SL_OK : not_writable(l->shown, err);
+    }
+    SL_TRY(sl_vault_find_locker(v, name, &named, err));
+    SL_TRY(follow(s, named, ready, ret, err));
+    return sl_later_may_write(v, *ret) ? SL_OK : not_writable(name, err);
+}
+
+static sl_rc check_usable(struct sl *sl, const struct sl_production_state *s, int locker,
+                          struct sl_err *err)
+{
+    const struct sl_vault *v = s->open->vault;
+
+    if (is_waiting(v, locker) && sl_later_may_write(v, locker))
+        return sl_later_unproved(v, s->known, locker, NULL, err);
+    return sl_locker_check_current(sl, s, locker, err);
+}
+
+static void tell_if_replaced(struct sl *sl, const struct sl_vault *v, const char *name, int target)
+{
+    if (sl_vault_locker(v, name) != target)
+        sl_tell(sl, SL_SAY_INFO, _("locker '%s' was replaced: writing to '%s'"), name,
+                v->lockers[target].alias);
+}
+
+sl_rc sl_locker_target(struct sl *sl, const struct sl_production_state *s, const char *name,
+                       int *ret, struct sl_err *err)
+{
+    SL_TRY(follow_name(s, name, false, ret, err));
+    SL_TRY(check_usable(sl, s, *ret, err));
+    tell_if_replaced(sl, s->open->vault, name, *ret);
+    return SL_OK;
+}
+
+sl_rc sl_locker_target_after(struct sl *sl, const struct sl_production_state *s, int locker,
+                             int *ret, struct sl_err *err)
+{
+    const struct sl_vault *v = s->open->vault;
+
+    SL_TRY(follow(s, locker, false, ret, err));
+    SL_TRY(check_usable(sl, s, *ret, err));
+    if (*ret != locker)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
+                  "  the old key still decrypts the file that was sent: delete it, and give the "
+                  "witness a new page"),
+                v->lockers[*ret].alias);
+    return SL_OK;
+}
+
+sl_rc sl_locker_target_or_old(struct sl *sl, const struct sl_production_state *s, const char *name,
+                              int *ret, struct sl_err *warning, struct sl_err *err)
+{
+    const struct sl_vault *v = s->open->vault;
+    struct sl_err why = { 0 };
+    int newest = -1;
+
+    *warning = (struct sl_err){ 0 };
+    SL_TRY(follow_name(s, name, false, &newest, err));
+    *ret = newest;
+    if (!is_waiting(v, newest)) {
+        tell_if_replaced(sl, v, name, newest);
+        return sl_locker_warning(s, newest, warning, err);
+    }
+    if (follow_name(s, name, true, ret, NULL) != SL_OK || is_waiting(v, *ret))
+        return sl_later_unproved(v, s->known, newest, NULL, err);
+    (void)sl_later_unproved(v, s->known, newest, NULL, &why);
+    (void)sl_fail(warning, SL_E_RETRY,
+                  _("the replacement locker is not ready, so Safelight is still writing to '%s', "
+                    "whose key may be stolen: %s"),
+                  v->lockers[*ret].alias, why.text);
+    return SL_OK;
+}
+
+static sl_rc add_target(struct sl *sl, const struct sl_production_state *s, const char *name,
+                        struct sl_kit_lockers *to, struct sl_err *err)
+{
+    const struct sl_vault *v = s->open->vault;
     int locker = -1;
 
-    SL_TRY(follow(v, j, name, false, &locker, err));
+    SL_TRY(follow_name(s, name, false, &locker, err));
     const char *target = v->lockers[locker].alias;
     for (size_t i = 0; i < to->count; i++)
         if (to->names[i] == target)
             return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), name);
-    if (is_waiting(v, locker))
-        return sl_later_unproved(v, locker, err);
+    SL_TRY(check_usable(sl, s, locker, err));
     if (v->later[locker].depth > 0)
         sl_tell(sl, SL_SAY_INFO,
                 _("locker '%s' was replaced: this kit writes to '%s', but the people who use the "
                   "kit still type the old name: --to %s"),
                 v->later[locker].first, target, sl_typed(v->later[locker].first).text);
-    sl_journal_warn_replaced(j, locker, &o->voice);
     to->names[to->count++] = target;
     return SL_OK;
 }
 
-sl_rc sl_locker_targets(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j,
+sl_rc sl_locker_targets(struct sl *sl, const struct sl_production_state *s,
                         const char *const *names, size_t count, struct sl_kit_lockers *ret,
                         struct sl_err *err)
 {
-    const struct sl_vault *v = o->vault;
+    const struct sl_vault *v = s->open->vault;
 
-    SL_TRY(sl_hold_check(o->home, v, err));
     ret->count = 0;
     for (size_t i = 0; i < count; i++)
-        SL_TRY(add_target(sl, o, j, names[i], ret, err));
+        SL_TRY(add_target(sl, s, names[i], ret, err));
     for (int i = 0; count == 0 && i < (int)v->locker_count; i++)
         if (stands_for_family(v, i))
-            SL_TRY(add_target(sl, o, j, v->lockers[i].alias, ret, err));
+            SL_TRY(add_target(sl, s, v->lockers[i].alias, ret, err));
+    sl_production_warn_silent(sl, s);
     return SL_OK;
 }

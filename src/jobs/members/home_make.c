@@ -10,8 +10,8 @@
 #include "base/message.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
-#include "context/later_lockers.h"
 #include "context/production.h"
+#include "context/recipients.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "home/setup_hold.h"
@@ -23,12 +23,12 @@
 static sl_rc fill_on_set(struct sl *sl, const struct sl_home_make *job, struct sl_vault_open *from,
                          struct sl_vault *to, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_kit_lockers lockers;
 
-    /* Another home may have replaced a locker. Without a keeper, this home's records decide. */
-    (void)sl_vault_journal_within(sl, from, false, SL_PATIENCE_GLANCE, &j, NULL);
-    SL_TRY(sl_locker_targets(sl, from, j, job->lockers, job->locker_count, &lockers, err));
+    SL_TRY(sl_production_read(sl, from, SL_READ_GLANCE, &state, err));
+    from->journal = SL_TAKE(state.journal);
+    SL_TRY(sl_locker_targets(sl, &state, job->lockers, job->locker_count, &lockers, err));
     SL_TRY(
         sl_people_on_set(from->vault, from->vault->alias, lockers.names, lockers.count, to, err));
     SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
@@ -92,7 +92,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
                                     _("passphrase for the new key folder"), &passphrase, err));
     if (on_set) /* first: a home that writes and was never named would be believed by nobody */
-        SL_TRY(sl_scribe_announce(sl, &open, NULL, to, alias, err));
+        SL_TRY(sl_scribe_announce(sl, &open, open.journal, to, alias, err));
     else
         SL_TRY(copy_opened(&open, home, err));
     if (!on_set)

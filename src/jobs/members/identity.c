@@ -17,6 +17,7 @@
 #include "home/passphrase.h"
 #include "home/passphrase_strength.h"
 #include "home/work_factor.h"
+#include "members/contact.h"
 
 /* On the terminal alone: what is said otherwise may end up in a log. `why`: what was wrong with the
  * one before; NULL: none was typed. */
@@ -266,20 +267,27 @@ sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_p
     return rc;
 }
 
-sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
-                      struct sl_err *err)
+sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_person_card *card,
+                      struct sl_contact_shown *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
-    struct sl_person_card card;
 
     *ret = (struct sl_contact_shown){ 0 };
     SL_TRY(sl_file_post(sl, path, SL_POST_CARD, &bytes, err));
-    sl_rc rc = sl_card_read(sl_buf_view(&bytes), &card, err);
+    sl_rc rc = sl_card_read(sl_buf_view(&bytes), card, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_show(path).text);
-    show_card(&card, sl_buf_view(&bytes), ret);
+    show_card(card, sl_buf_view(&bytes), ret);
     return SL_OK;
+}
+
+sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
+                      struct sl_err *err)
+{
+    struct sl_person_card card;
+
+    return sl_contact_read(sl, path, &card, ret, err);
 }
 
 sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)

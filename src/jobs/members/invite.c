@@ -13,6 +13,7 @@
 #include "context/entry_writer.h"
 #include "context/later_lockers.h"
 #include "context/quorum.h"
+#include "context/recipients.h"
 #include "crypto/verification_code.h"
 #include "format/contact.h"
 #include "format/control_bodies.h"
@@ -433,6 +434,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
                        struct sl_err *err)
 {
     AUTO_INVITING i = { .sl = sl, .job = job, .ret = ret, .begun = { .sl = sl } };
+    SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_begun *b = &i.begun;
     bool written = false;
 
@@ -468,7 +470,8 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     SL_TRY(sl_begun_found(b, ret->out, &written, ret->words, err));
 
     /* Who is invited, as both sides compare it. */
-    SL_TRY(sl_vault_journal(sl, &i.open, false, &i.journal, err));
+    SL_TRY(sl_production_read(sl, &i.open, SL_READ_KEEPERS, &state, err));
+    i.journal = SL_TAKE(state.journal);
     if (job->me) {
         sl_rc rc = written ? sl_begun_end(b, err) : invite_me(&i, err);
         tell_words(&i);
@@ -477,6 +480,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     SL_TRY(find_back(&i, err));
     if (i.back == 0)
         SL_TRY(check_alias(i.journal, i.open.vault, &i.card, &i.known, err));
+    SL_TRY(sl_recipient_check(sl, &state, i.card.card.sign, err));
     tell_words(&i);
     if (i.back != 0)
         return written ? sl_begun_end(b, err) : hand_on(&i, err);
@@ -489,7 +493,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(production_state) state = { 0 };
     SL_AUTO_FREE(scribe) *b = NULL;
     struct sl_invite lockers = { .grants = &job->locker, .grant_count = 1 };
     struct sl_card_file card;
@@ -502,7 +506,8 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     if (open.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot grant lockers, only approve or refuse requests"));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(sl_production_read(sl, &open, SL_READ_KEEPERS, &state, err));
+    struct sl_journal *j = state.journal;
     SL_TRY(find_grants(j, &lockers, &locker, err));
     enum sl_role role = sl_journal_role_of(j, card.card.sign, have);
     if (role != SL_ROLE_MEMBER && role != SL_ROLE_MAKER)
@@ -510,10 +515,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
                        _("the key in this contact file has not been invited\n"
                          "  the administrator can invite it: safelight invite %s --grant %s"),
                        sl_typed(sl_show(card.path).text).text, sl_typed(job->locker).text);
-    if (sl_journal_revoked(j, card.card.sign))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in this contact file was revoked, so nothing is granted to '%s'"),
-                       have);
+    SL_TRY(sl_recipient_check(sl, &state, card.card.sign, err));
     (void)snprintf(card.alias, sizeof card.alias, "%s", have);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", have);
     memcpy(ret->words, card.words, sizeof ret->words);

@@ -12,8 +12,8 @@
 #include "context/duplicate_names.h"
 #include "context/entry_writer.h"
 #include "context/files.h"
-#include "context/later_lockers.h"
 #include "context/quorum.h"
+#include "context/recipients.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/lost_keepers.h"
@@ -276,6 +276,16 @@ static sl_rc write_it(struct making *m, struct sl_err *err)
     return sl_file_write_private(m->sl, job->out, sl_secret_expose(file), err);
 }
 
+static sl_rc choose_lockers(struct making *m, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production_state) state = { 0 };
+
+    SL_TRY(sl_production_read(m->sl, &m->open, SL_READ_KEEPERS, &state, err));
+    m->journal = SL_TAKE(state.journal);
+    return sl_locker_targets(m->sl, &state, m->job->lockers, m->job->locker_count, &m->lockers,
+                             err);
+}
+
 sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool every,
                          struct sl_kit_made *ret, struct sl_err *err)
 {
@@ -294,9 +304,7 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &m.open, err));
     ret->only_key = sl_copies_key(m.open.home, m.open.vault);
     sl_copies_warn(sl, m.open.home, m.open.vault);
-    SL_TRY(sl_vault_journal(sl, &m.open, false, &m.journal, err));
-    SL_TRY(sl_locker_targets(sl, &m.open, m.journal, job->lockers, job->locker_count, &m.lockers,
-                             err));
+    SL_TRY(choose_lockers(&m, err));
     if (every)
         SL_TRY(name_anew(&m, err));
 

@@ -10,6 +10,7 @@ sources = files(
   'kit.c',
   'member_revoke.c',
   'new_locker.c',
+  'exposed_lockers.c',
   'old_kits.c',
   'passphrase.c',
   'person_list.c',

@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/exposure.h"
 #include "context/later_lockers.h"
 #include "context/quorum.h"
 #include "format/control_bodies.h"
@@ -47,27 +48,23 @@ static bool describe(const struct sl_journal *j, const struct sl_id *id,
     return name != NULL;
 }
 
-static bool is_exposed(const struct sl_journal *j, const struct sl_id *id)
+sl_rc sl_locker_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
+                            struct sl_err *err)
 {
-    const struct sl_journal_entry *e = NULL;
-
-    while ((e = sl_believed(j, SL_ENTRY_GRANT, e)) != NULL)
-        if (sl_id_same(&e->says->locker, id) && sl_journal_revoked(j, e->says->to))
-            return true;
-    while ((e = sl_believed(j, SL_ENTRY_REQUEST, e)) != NULL)
-        if (sl_id_same(&e->says->locker, id) && e->says->by.revoked)
-            return true;
-    return false;
-}
-
-int sl_locker_replacement(const struct sl_journal *j, const struct sl_id *old)
-{
+    const struct sl_journal_later *successor = NULL;
     struct sl_later_locker was;
+    int newest =
+        describe(j, old, &was) ? sl_later_newest(j->vault, &was.family, was.depth, false) : -1;
 
-    if (!describe(j, old, &was))
-        return -1;
-    const int newest = sl_later_newest(j->vault, &was.family, was.depth, false);
-    return newest >= 0 && !is_exposed(j, &j->vault->lockers[newest].id) ? newest : -1;
+    *ret = -1;
+    if (newest < 0)
+        return SL_OK;
+    SL_TRY(sl_later_prefer_successor(j, false, &newest, err));
+    const struct sl_id *id = &j->vault->lockers[newest].id;
+    SL_TRY(sl_locker_successor(j, id, &successor, err));
+    if (successor == NULL && sl_revoked_reader(j, id) == NULL)
+        *ret = newest;
+    return SL_OK;
 }
 
 static bool is_taken(const struct sl_journal *j, const char *name)
@@ -249,7 +246,7 @@ static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
         sl_tell(sl, SL_SAY_WARNING,
                 _("Windows may have read the locker's encrypted key from its cache: eject each "
                   "keeper's disk before you unplug it"));
-    return l->ready ? SL_OK : sl_later_unproved(o->vault, locker, err);
+    return l->ready ? SL_OK : sl_later_unproved(o->vault, *j, locker, NULL, err);
 }
 
 /* ---- the two commands ---- */
@@ -274,8 +271,9 @@ sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journa
                         const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err)
 {
     struct sl_later_locker was;
-    int locker = sl_locker_replacement(*j, old);
+    int locker = -1;
 
+    SL_TRY(sl_locker_replacement(*j, old, &locker, err));
     *ret = (struct sl_locker_made){ .again = locker >= 0 };
     if (ret->again)
         return complete(sl, o, j, locker, ret, err);
@@ -287,6 +285,13 @@ sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journa
     struct sl_later_locker new = { .said.replaces = was.said.id,
                                    .family = was.family,
                                    .depth = was.depth + 1 };
+    /* If another home is further ahead, the new locker goes beside its newest. Behind it, the new
+     * one would count as replaced; ahead of it, the two homes would replace each other's in turn. */
+    const struct sl_journal_later *ahead = sl_journal_replacement(*j, &was.family);
+    if (ahead != NULL && ahead->depth > new.depth) {
+        new.said.replaces = ahead->said.replaces;
+        new.depth = ahead->depth;
+    }
     memcpy(new.first, was.first, sizeof new.first);
     number_name(*j, &new);
     SL_TRY(create(sl, o, *j, new, &locker, err));

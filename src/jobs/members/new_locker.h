@@ -19,6 +19,7 @@ sl_rc sl_locker_work_alone(struct sl *sl, const struct sl_home_at *at, struct sl
 sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j,
                         const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err);
 
-/* Returns the index in the vault of this home's newest replacement of `old`, if no revoked key was
- * granted it or has requested it; otherwise -1. */
-int sl_locker_replacement(const struct sl_journal *j, const struct sl_id *old);
+/* Finds the index in the vault of this home's newest replacement of `old`. It is -1 if there is
+ * none, if a revoked key can read it, or if another home has replaced it. */
+sl_rc sl_locker_replacement(struct sl_journal *j, const struct sl_id *old, int *ret,
+                            struct sl_err *err);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides which kits are older than the replacement of a locker, and which rolls are newer. Claimed
- * times have whole seconds and come from different clocks, so the heads of the replacement's entry
- * count first: they list the latest sessions that its author had seen.
+ * Decides which kits are older than the replacement of a locker, and which rolls are newer.
  */
 #include "members/old_kits.h"
 
@@ -11,61 +9,56 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "context/entry_order.h"
 #include "format/field_writer.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
+#include "members/trusted_entries.h"
 
 /* ---- before or after the replacement ---- */
 
-struct moment { /* when a replacement was created */
-    int64_t claimed;
-    struct sl_head heads[SL_HEADS_MAX];
-    size_t head_count; /* 0: no keeper returned the entry, and only the time is known */
-};
-
-static sl_rc read_moment(struct sl_journal *j, const struct sl_journal_later *l, struct moment *ret,
-                         struct sl_err *err)
-{
-    SL_AUTO_FREE(secret) *space = NULL; /* the entry holds its session's keys */
-    struct sl_entry_record record;
-    struct sl_session session;
-    struct sl_slip slip;
-    struct sl_err why = { 0 };
-
-    *ret = (struct moment){ .claimed = l->claimed };
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
-    struct sl_buf plain = sl_buf_fixed(sl_secret_fill(space), SL_SLIP_BYTES);
-    const sl_rc rc = sl_journal_whole(j, l->entry, &plain, &slip, &record, &session, &why);
-    sl_wipe(&session, sizeof session);
-    if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", why.text);
-    return rc == SL_OK && slip.heads.len > 0
-               ? sl_heads_read(slip.heads, ret->heads, &ret->head_count, err)
-               : SL_OK;
-}
-
-static bool had_seen(const struct sl_journal *j, const struct moment *m, size_t session,
-                     uint64_t number)
-{
-    const struct sl_journal_session s = sl_session_at(j, session);
-
-    for (size_t i = 0; i < m->head_count; i++)
-        if (memcmp(m->heads[i].session, s.explained.session, SL_SESSION_BYTES) == 0)
-            return m->heads[i].number >= number;
-    return false;
-}
-
 /* In doubt, a kit is old. */
 static bool is_old_kit(const struct sl_journal *j, const struct sl_namesake *n,
-                       const struct moment *m)
+                       const struct sl_moment *m)
 {
     if (n->role != SL_ROLE_CAPTURE || n->revoked)
         return false;
     return n->named < m->claimed || (n->named == m->claimed && m->head_count == 0) ||
-           had_seen(j, m, n->session, 0);
+           sl_moment_saw(j, m, n->session, 0);
+}
+
+/* A kit from a later day is old too, if the key folder that made it had not seen the replacement. */
+static sl_rc missed_replacement(struct sl_journal *j, const struct sl_namesake *n,
+                                const struct sl_journal_later *l, bool *ret, struct sl_err *err)
+{
+    const struct sl_journal_entry *e = NULL;
+    struct sl_moment made;
+
+    *ret = false;
+    if (n->role != SL_ROLE_CAPTURE || n->revoked)
+        return SL_OK;
+    do
+        e = sl_believed(j, SL_ENTRY_AUTHOR, e);
+    while (e != NULL && e->session != n->session);
+    if (e == NULL)
+        return SL_OK;
+    SL_TRY(sl_moment_read(j, e, &made, err));
+    for (e = NULL; (e = sl_believed(j, SL_ENTRY_LOCKER_NAME, e)) != NULL;)
+        if (sl_id_same(&e->says->locker, &l->said.id) && sl_moment_knew(j, &made, e))
+            return SL_OK;
+    *ret = true;
+    return SL_OK;
 }
 
 /* ---- kits ---- */
+
+static bool has_kit(const struct sl_old_key_use *use, const char *alias)
+{
+    for (size_t i = 0; i < use->kit_count; i++)
+        if (strcmp(use->kits[i].alias, alias) == 0)
+            return true;
+    return false;
+}
 
 static bool is_name_free(const struct sl_journal *j, const struct sl_old_key_use *use,
                          const char *name)
@@ -101,9 +94,6 @@ static sl_rc add_kit(const struct sl_journal *j, struct sl_old_kit kit, struct s
 {
     void *at = use->kits;
 
-    for (size_t i = 0; i < use->kit_count; i++)
-        if (strcmp(use->kits[i].alias, kit.alias) == 0)
-            return SL_OK;
     suggest_name(j, use, kit.alias, kit.new_alias);
     SL_TRY(sl_grow(&at, use->kit_count, &use->kit_room, sizeof kit, err));
     use->kits = at;
@@ -111,8 +101,9 @@ static sl_rc add_kit(const struct sl_journal *j, struct sl_old_kit kit, struct s
     return SL_OK;
 }
 
-static sl_rc add_kits(const struct sl_journal *j, const char *replaced, const char *replacement,
-                      const struct moment *m, struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc add_kits(struct sl_journal *j, const char *replaced,
+                      const struct sl_journal_later *replacement, const struct sl_moment *m,
+                      struct sl_old_key_use *use, struct sl_err *err)
 {
     struct sl_namesake *all = NULL;
     struct sl_old_kit kit = { 0 };
@@ -120,11 +111,17 @@ static sl_rc add_kits(const struct sl_journal *j, const char *replaced, const ch
     sl_rc rc = SL_OK;
 
     (void)snprintf(kit.locker, sizeof kit.locker, "%s", replaced);
-    (void)snprintf(kit.replacement, sizeof kit.replacement, "%s", replacement);
+    (void)snprintf(kit.replacement, sizeof kit.replacement, "%s",
+                   replacement != NULL ? replacement->shown : "");
     SL_TRY(sl_journal_everybody(j, &all, &count, err));
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
         (void)snprintf(kit.alias, sizeof kit.alias, "%s", all[i].alias);
-        if (is_old_kit(j, &all[i], m))
+        if (has_kit(use, kit.alias))
+            continue;
+        bool old = is_old_kit(j, &all[i], m);
+        if (!old && replacement != NULL)
+            rc = missed_replacement(j, &all[i], replacement, &old, err);
+        if (old && rc == SL_OK)
             rc = add_kit(j, kit, use, err);
     }
     free(all);
@@ -135,17 +132,17 @@ sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
                       const struct sl_journal_later *replacement, struct sl_old_key_use *use,
                       struct sl_err *err)
 {
-    struct moment m = { .claimed = INT64_MAX };
+    struct sl_moment m = { .claimed = INT64_MAX };
 
     if (replacement != NULL)
-        SL_TRY(read_moment(j, replacement, &m, err));
-    return add_kits(j, replaced, replacement != NULL ? replacement->shown : "", &m, use, err);
+        SL_TRY(sl_moment_read(j, replacement->entry, &m, err));
+    return add_kits(j, replaced, replacement, &m, use, err);
 }
 
 /* ---- rolls ---- */
 
 /* Returns whether the roll's author is a kit that was made before that moment. */
-static bool is_by_old_kit(const struct sl_journal *j, size_t session, const struct moment *m)
+static bool is_by_old_kit(const struct sl_journal *j, size_t session, const struct sl_moment *m)
 {
     const size_t naming = sl_journal_named_by(j, session);
 
@@ -158,6 +155,15 @@ static bool is_by_old_kit(const struct sl_journal *j, size_t session, const stru
     return is_old_kit(j, &author, m);
 }
 
+static bool is_by_listed_kit(const struct sl_roll *r, const char *locker,
+                             const struct sl_old_key_use *use)
+{
+    for (size_t i = 0; i < use->kit_count; i++)
+        if (strcmp(use->kits[i].alias, r->author) == 0 && strcmp(use->kits[i].locker, locker) == 0)
+            return true;
+    return false;
+}
+
 static bool is_listed(const struct sl_old_key_use *use, size_t count, size_t roll)
 {
     for (size_t i = 0; i < count; i++)
@@ -167,7 +173,7 @@ static bool is_listed(const struct sl_old_key_use *use, size_t count, size_t rol
 }
 
 static sl_rc add_rolls(const struct sl_journal *j, const struct sl_id *replaced, const char *name,
-                       const struct moment *m, struct sl_old_key_use *use, struct sl_err *err)
+                       const struct sl_moment *m, struct sl_old_key_use *use, struct sl_err *err)
 {
     const int locker = sl_vault_locker_of(j->vault, replaced, 0);
     /* If this home can read the replaced locker, an unreadable roll is in another one. */
@@ -179,8 +185,9 @@ static sl_rc add_rolls(const struct sl_journal *j, const struct sl_id *replaced,
         if (r.part_count == 0 || r.locker != (readable ? locker : -1))
             continue;
         const struct sl_journal_entry last = sl_roll_part(j, &r, r.part_count - 1);
-        if (last.claimed < m->claimed || had_seen(j, m, last.session, last.number) ||
-            (!readable && !is_by_old_kit(j, last.session, m)) || is_listed(use, earlier, i))
+        if (last.claimed < m->claimed || sl_moment_saw(j, m, last.session, last.number) ||
+            (!readable && !is_by_old_kit(j, last.session, m) && !is_by_listed_kit(&r, name, use)) ||
+            is_listed(use, earlier, i))
             continue;
         struct sl_exposed_roll roll = { .index = i, .certain = readable };
         void *at = use->rolls;
@@ -197,11 +204,11 @@ sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, stru
     for (size_t i = 0; i < j->later.count; i++) {
         const struct sl_journal_later *l = &j->later.at[i];
         const char *replaced = l->depth > 0 ? sl_journal_locker_name(j, &l->said.replaces) : NULL;
-        struct moment m;
+        struct sl_moment m;
         if (!l->trusted || replaced == NULL)
             continue;
-        SL_TRY(read_moment(j, l, &m, err));
-        SL_TRY(add_kits(j, replaced, l->shown, &m, use, err));
+        SL_TRY(sl_moment_read(j, l->entry, &m, err));
+        SL_TRY(add_kits(j, replaced, l, &m, use, err));
         SL_TRY(add_rolls(j, &l->said.replaces, replaced, &m, use, err));
     }
     return SL_OK;

@@ -18,3 +18,6 @@ sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
 
 /* Finds the kits and the rolls for every trusted replacement in the journal. */
 sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err);
+
+/* Finds the lockers in use that a revoked key can read (exposed_lockers.c). */
+sl_rc sl_exposure_find(struct sl_journal *j, struct sl_exposure *ret, struct sl_err *err);

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "journal/later_lockers.h"
 #include "members/new_locker.h"
@@ -47,35 +48,46 @@ static bool could_read(enum sl_seized_role role)
     return role == SL_SEIZED_MEMBER || role == SL_SEIZED_FORMER_MAKER;
 }
 
-static sl_rc list_lockers(struct seizure *s, struct sl_err *err)
+static sl_rc list_lockers(struct seizure *s, const struct sl_production_state *state,
+                          struct sl_err *err)
 {
     struct sl_seized_done *d = s->done;
 
-    if (!could_read(d->role) && s->job->locker_count > 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' holds no locker's key, so no locker needs replacing: run this "
-                         "without --locker\n"
-                         "  to replace a locker anyway: safelight locker new --instead-of %s"),
-                       sl_show(d->alias).text, sl_typed(s->job->lockers[0]).text);
+    if (!could_read(d->role) && s->job->locker_count + s->job->only_count > 0)
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' holds no locker's key, so no locker needs replacing: run this "
+              "without --locker and --only\n"
+              "  to replace a locker anyway: safelight locker new --instead-of %s"),
+            sl_show(d->alias).text,
+            sl_typed(s->job->only_count > 0 ? s->job->only[0] : s->job->lockers[0]).text);
     if (could_read(d->role))
-        SL_TRY(sl_exposed_lockers_find(s->journal, s->key, s->job, &s->exposed, err));
+        SL_TRY(sl_exposed_lockers_find(state, s->key, s->job, &s->exposed, err));
     d->lockers = calloc(s->exposed.count + 1, sizeof *d->lockers);
     SL_TRY(sl_have(d->lockers, err));
     for (size_t i = 0; i < s->exposed.count; i++) {
         const struct sl_exposed_locker *e = &s->exposed.at[i];
         struct sl_seized_locker *l = &d->lockers[d->locker_count++];
         (void)snprintf(l->name, sizeof l->name, "%s", sl_journal_locker_name(s->journal, &e->id));
-        l->state = e->doubtful ? SL_SEIZED_DOUBTFUL : SL_SEIZED_PLANNED;
+        l->state = e->state;
+        l->certain = e->certain;
     }
     return SL_OK;
 }
 
-static void list_servers(const struct sl_vault *v, struct sl_seized_done *d)
+static void list_keepers(const struct sl_production_state *state, struct sl_seized_done *d)
 {
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if (sl_keeper_is_dialled(v->keepers[i].url) && !sl_vault_lost(v, i))
-            (void)snprintf(d->keepers[d->keeper_count++], sizeof d->keepers[0], "%s",
-                           v->keepers[i].alias);
+    const struct sl_vault *v = state->open->vault;
+
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        const char *alias = v->keepers[i].alias;
+        if (sl_vault_lost(v, i))
+            continue;
+        if (sl_keeper_is_dialled(v->keepers[i].url))
+            (void)snprintf(d->keepers[d->keeper_count++], sizeof d->keepers[0], "%s", alias);
+        if ((state->silent >> i & 1) != 0)
+            (void)snprintf(d->silent[d->silent_count++], sizeof d->silent[0], "%s", alias);
+    }
 }
 
 static sl_rc revoke_key(struct seizure *s, struct sl_err *err)
@@ -111,17 +123,19 @@ static void note_replacement(struct seizure *s, const struct sl_id *family,
 }
 
 /* Describes the replacement that a real run would keep, if there is one. */
-static void look_for_replacement(const struct seizure *s, const struct sl_id *old,
-                                 struct sl_locker_made *ret)
+static sl_rc look_for_replacement(const struct seizure *s, const struct sl_id *old,
+                                  struct sl_locker_made *ret, struct sl_err *err)
 {
-    const int place = sl_locker_replacement(s->journal, old);
+    int place = -1;
 
+    SL_TRY(sl_locker_replacement(s->journal, old, &place, err));
     if (place < 0)
-        return;
+        return SL_OK;
     const struct sl_later_locker *l = &s->open.vault->later[place];
     *ret = (struct sl_locker_made){ .again = true, .ready = l->ready };
     (void)snprintf(ret->name, sizeof ret->name, "%s", l->shown);
     (void)snprintf(ret->first, sizeof ret->first, "%s", l->first);
+    return SL_OK;
 }
 
 static sl_rc replace_one(struct seizure *s, size_t index, struct sl_err *err)
@@ -129,41 +143,55 @@ static sl_rc replace_one(struct seizure *s, size_t index, struct sl_err *err)
     const struct sl_exposed_locker *e = &s->exposed.at[index];
     const char *name = s->done->lockers[index].name;
     struct sl_locker_made made = { 0 };
+    struct sl_err why = { 0 };
     sl_rc rc = SL_OK;
 
     if (s->job->dry_run)
-        look_for_replacement(s, &e->id, &made);
+        rc = look_for_replacement(s, &e->id, &made, &why);
     else
-        rc = sl_locker_replace(s->sl, &s->open, &s->journal, &e->id, &made, err);
+        rc = sl_locker_replace(s->sl, &s->open, &s->journal, &e->id, &made, &why);
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
-        return rc;
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
     if (made.name[0] != '\0')
         note_replacement(s, &e->family, &made);
     SL_TRY(sl_old_kits_add(s->journal, name, sl_journal_later_named(s->journal, made.name),
                            &s->done->old, err));
-    return rc;
+    return SL_OK;
 }
 
-/* The newest locker of a chain comes first, because its replacement must be newer still. A
- * replacement that waits for keepers does not delay the others. */
-static sl_rc replace_lockers(struct seizure *s, struct sl_err *err)
+/* The newest locker of a chain stands for it, because the replacement must be newer still. */
+static bool is_newest_planned(const struct seizure *s, size_t index)
 {
-    sl_rc result = SL_OK;
+    for (size_t i = index + 1; i < s->exposed.count; i++)
+        if (s->exposed.at[i].state == SL_SEIZED_PLANNED &&
+            sl_id_same(&s->exposed.at[i].family, &s->exposed.at[index].family))
+            return false;
+    return s->exposed.at[index].state == SL_SEIZED_PLANNED;
+}
 
-    for (size_t i = s->exposed.count; i-- > 0;) {
-        struct sl_err why = { 0 };
-        if (s->done->lockers[i].state != SL_SEIZED_PLANNED)
-            continue;
-        const sl_rc rc = replace_one(s, i, &why);
-        if (rc == SL_OK)
-            continue;
-        result = rc;
-        if (err != NULL)
-            *err = why;
-        if (s->done->lockers[i].state != SL_SEIZED_WAITING)
-            break;
+static sl_rc replace_lockers(struct seizure *s, bool certain, struct sl_err *err)
+{
+    for (size_t i = 0; i < s->exposed.count; i++)
+        if (s->exposed.at[i].certain == certain && is_newest_planned(s, i))
+            SL_TRY(replace_one(s, i, err));
+    return SL_OK;
+}
+
+/* A replacement that waits for keepers does not delay the others, so it is reported last. */
+static sl_rc fail_if_waiting(const struct seizure *s, struct sl_err *err)
+{
+    const struct sl_seized *job = s->job;
+    const struct sl_vault *v = s->open.vault;
+    char again[sizeof "seized " + sizeof sl_typed(job->name).text];
+
+    (void)snprintf(again, sizeof again, "seized %s", sl_typed(job->name).text);
+    for (size_t i = 0; i < s->done->locker_count && !job->dry_run; i++) {
+        const struct sl_seized_locker *l = &s->done->lockers[i];
+        if (l->state == SL_SEIZED_WAITING) /* without its options, `seized` would do other work */
+            return sl_later_unproved(v, s->journal, sl_vault_locker(v, l->replacement),
+                                     job->only_count + job->locker_count == 0 ? again : NULL, err);
     }
-    return result;
+    return SL_OK;
 }
 
 sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_seized_done *ret,
@@ -171,6 +199,7 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
 {
     SL_AUTO_FD alone = { sl_os_of(sl), -1 };
     AUTO_SEIZURE s = { .sl = sl, .job = job, .done = ret };
+    SL_AUTO_CLEAR(production_state) state = { 0 };
 
     *ret = (struct sl_seized_done){ 0 };
     if (job->name == NULL)
@@ -179,14 +208,18 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
         SL_TRY(sl_locker_work_alone(sl, &job->at, &alone, err));
     /* Any member is told what to do about a trustee or the administrator. */
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &s.open, err));
-    SL_TRY(sl_vault_journal(sl, &s.open, true, &s.journal, err));
+    SL_TRY(sl_production_read(sl, &s.open, SL_READ_THOROUGH, &state, err));
+    s.journal = SL_TAKE(state.journal);
     ret->trustees = s.open.vault->quorum_bytes > 0;
     SL_TRY(sl_seized_find_key(s.journal, job->name, s.key, ret, err));
     SL_TRY(sl_seized_check_role(ret, err));
     SL_TRY(sl_vault_is_maker(s.open.vault, err));
-    SL_TRY(list_lockers(&s, err));
-    list_servers(s.open.vault, ret);
+    SL_TRY(list_lockers(&s, &state, err));
+    list_keepers(&state, ret);
 
     SL_TRY(revoke_key(&s, err));
-    return replace_lockers(&s, err);
+    /* The table of lockers can fill up, so those that the key certainly reads come first. */
+    SL_TRY(replace_lockers(&s, true, err));
+    SL_TRY(replace_lockers(&s, false, err));
+    return fail_if_waiting(&s, err);
 }

@@ -7,7 +7,7 @@
 
 #include <safelight/seized.h>
 
-#include "context/production.h"
+#include "context/production_state.h"
 
 /* Finds the one key that `name` means, and sets the alias, key, role and revocation in *ret.
  * Returns SL_E_MISSING if there is none, and SL_E_USAGE if there are several. */
@@ -19,9 +19,10 @@ sl_rc sl_seized_check_role(const struct sl_seized_done *done, struct sl_err *err
 
 struct sl_exposed_locker {
     struct sl_id id;
-    struct sl_id family; /* the first locker in its chain of replacements */
-    unsigned depth;      /* its place in that chain */
-    bool doubtful;       /* only an untrusted entry says that the key could read it */
+    struct sl_id family;        /* the first locker in its chain of replacements */
+    unsigned depth;             /* its place in that chain */
+    enum sl_seized_state state; /* planned, doubtful or left out */
+    bool certain;
 };
 struct sl_exposed_lockers {
     struct sl_exposed_locker *at;
@@ -29,8 +30,8 @@ struct sl_exposed_lockers {
 };
 void sl_exposed_lockers_clear(struct sl_exposed_lockers *list);
 
-/* Lists the lockers that the key could read according to the journal, and those that the job names,
- * each once, oldest first. The caller clears *ret, even after a failure. */
-sl_rc sl_exposed_lockers_find(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                              const struct sl_seized *job, struct sl_exposed_lockers *ret,
-                              struct sl_err *err);
+/* Lists the lockers that the key may be able to read, and those that the job names, each once,
+ * oldest first. The caller clears *ret, even after a failure. */
+sl_rc sl_exposed_lockers_find(const struct sl_production_state *s,
+                              const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_seized *job,
+                              struct sl_exposed_lockers *ret, struct sl_err *err);

@@ -420,6 +420,11 @@ static struct sl_unplugged judge_with(const struct offload *o, bool mates, struc
         sl_facts_tell(&f, SL_WHY_LOCKER, "%s", o->in->doubt);
     if (o->in->key_in_memory)
         sl_facts_know(&f, SL_WHY_KEY_IN_MEMORY);
+    if (o->in->exposed)
+        sl_facts_tell(&f, SL_REMARK,
+                      _("this card is encrypted to locker '%s', whose key may be stolen: use a new "
+                        "kit from the administrator for the next cards"),
+                      o->in->vault->lockers[o->in->locker].alias);
     sl_reports_tell(o, &f);
     remark_others(o, &f);
     remark_rest(o, &f);

@@ -73,6 +73,7 @@ struct sl_offload_in {
     const struct sl_report_taker *taker;
     const char
         *doubt; /* why the locker may be impossible to unlock; NULL or "" if no problem is known */
+    bool exposed;                 /* the locker was replaced, or a revoked key can read it */
     bool key_in_memory;           /* this home holds the only key, and is in memory (SAFE-23) */
     uint32_t without;             /* bit i: the user excluded keeper i of the production */
     const char *const *leave_out; /* paths on the card that the user excluded (card/card.h) */

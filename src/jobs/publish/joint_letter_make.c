@@ -13,6 +13,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/quorum.h"
+#include "context/recipients.h"
 #include "home/issued_pages.h"
 #include "publish/joint_letter_count.h"
 #include "publish/joint_letter_trustee.h"
@@ -189,6 +190,22 @@ static sl_rc lay_page(struct sl *sl, const struct sl_making *m, struct sl_joint_
 
 /* ---- the journey ---- */
 
+/* The names can go only to the production's first locker. */
+static sl_rc refuse_exposed(struct sl_speaker *s, struct sl_err *err)
+{
+    const struct sl_production_state state = sl_production_state_of(&s->open, s->journal);
+    struct sl_err exposed = { 0 };
+
+    SL_TRY(sl_locker_warning(&state, 0, &exposed, err));
+    if (exposed.rc == SL_OK)
+        return SL_OK;
+    (void)sl_fail(err, SL_E_REFUSED,
+                  _("the key of locker '%s' may be stolen, so a thief could read the names\n"
+                    "  create a new production for a new letter"),
+                  s->open.vault->lockers[0].alias);
+    return sl_fail_kind(err, SL_E_REFUSED, "locker-exposed");
+}
+
 /* Nobody is to seal a name to a key that cannot be put together. */
 static void doubt_locker(struct sl *sl, const struct sl_speaker *s)
 {
@@ -226,6 +243,7 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
     /* A production that was founded for this letter has no voice yet. */
     SL_TRY(sl_makers_voice(&m.speaker, &voice, &m.voice, &m.voice_page, &got, err));
     sl_voice_digits(sl_buf_view(&m.voice), ret->voice_digits);
+    SL_TRY(refuse_exposed(&m.speaker, err));
     doubt_locker(sl, &m.speaker);
     if (!job->dry_run)
         SL_TRY(lay_letter(sl, &m, err));

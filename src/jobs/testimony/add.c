@@ -8,38 +8,35 @@
 
 #include "base/message.h"
 #include "context/files.h"
-#include "context/later_lockers.h"
+#include "context/recipients.h"
 #include "context/stream.h"
-#include "journal/later_lockers.h"
 #include "testimony/internal.h"
 
 #define USUAL "notes" /* the locker that most have for this */
 
-sl_rc sl_record_locker(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
-                       struct sl_err *err)
+sl_rc sl_record_locker_name(const struct sl_vault *v, const char **name, struct sl_err *err)
 {
-    const struct sl_vault *v = o->vault;
-
-    if (name == NULL)
-        name = sl_locker_only(v);
-    if (name == NULL && sl_vault_locker(v, USUAL) >= 0)
-        name = USUAL;
-    if (name == NULL)
+    if (*name == NULL)
+        *name = sl_locker_only(v);
+    if (*name == NULL && sl_vault_locker(v, USUAL) >= 0)
+        *name = USUAL;
+    if (*name == NULL)
         return sl_fail(
             err, SL_E_USAGE,
             _("there are several lockers, and none is called '%s'\n"
               "  specify which locker to use: --to LOCKER (for record page: --locker NAME)"),
             USUAL);
-    return sl_locker_target(sl, o, name, ret, err);
+    return SL_OK;
 }
 
 struct adding {
     struct sl *sl;
     const struct sl_record_add *job;
     struct sl_vault_open open;
-    struct sl_journal *journal; /* NULL: a kit's, or no keeper answers */
+    struct sl_production_state state;
     char about[SL_RECORD_ID_TEXT], root[SL_PATH_MAX + 1];
     int locker;
+    bool checked; /* `locker` is known not to be exposed */
     enum sl_story_for whom;
     struct sl_age_recipient to;
     sl_record_each_added *each;
@@ -49,7 +46,7 @@ struct adding {
 
 static void adding_clear(struct adding *a)
 {
-    sl_journal_free(a->journal);
+    sl_production_state_clear(&a->state);
     sl_vault_open_clear(&a->open);
 }
 #define AUTO_ADDING __attribute__((cleanup(adding_clear))) struct adding
@@ -72,12 +69,12 @@ static sl_rc find_about(struct adding *a, struct sl_err *err)
         (void)snprintf(a->about, sizeof a->about, "%s", about != NULL ? about : "");
         return SL_OK;
     }
-    if (a->journal == NULL)
+    if (a->state.journal == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not a testimony's full id: give all 32 digits, because ids "
                          "cannot be looked up here"),
                        sl_show(about).text);
-    SL_TRY(sl_told_read(a->sl, &a->open, a->journal, &all, err));
+    SL_TRY(sl_told_read(a->sl, &a->open, a->state.journal, &all, err));
     SL_TRY(sl_accounts_of(&all, &accounts, err));
     size_t with_that_id = 0;
     SL_TRY(sl_accounts_find_id(a->sl, &accounts, about, &found, &with_that_id, err));
@@ -104,24 +101,29 @@ static sl_rc choose_whom(struct adding *a, struct sl_err *err)
         return SL_OK;
     SL_TRY(sl_card_file_read(a->sl, reader, &card, err));
     a->to = card.card.recipient;
-    return SL_OK;
+    return sl_recipient_check(a->sl, &a->state, card.card.sign, err);
 }
 
-static sl_rc begin(struct adding *a, struct sl_err *err)
+/* The locker of an encrypted input is known only later. A statement for a person or the trustees
+ * uses the locker only to store files that are already encrypted to its reader. */
+static sl_rc choose_locker(struct adding *a, bool any_plain, struct sl_err *err)
 {
-    struct sl_err why = { 0 };
+    const char *name = a->job->locker;
+    struct sl_err ignored;
 
+    SL_TRY(sl_record_locker_name(a->open.vault, &name, err));
+    a->checked = any_plain && a->whom == SL_STORY_LOCKER;
+    return a->checked ? sl_locker_target(a->sl, &a->state, name, &a->locker, err)
+                      : sl_locker_target_or_old(a->sl, &a->state, name, &a->locker, &ignored, err);
+}
+
+static sl_rc begin(struct adding *a, bool any_plain, struct sl_err *err)
+{
     SL_TRY(sl_vault_open(a->sl, &a->job->at, &a->open, err));
+    SL_TRY(sl_production_read(a->sl, &a->open, SL_READ_IF_REACHABLE, &a->state, err));
     SL_TRY(choose_whom(a, err));
-    SL_TRY(sl_record_locker(a->sl, &a->open, a->job->locker, &a->locker, err));
+    SL_TRY(choose_locker(a, any_plain, err));
     SL_TRY(sl_vault_home_path(&a->job->at, a->root, sizeof a->root, err));
-    if (a->open.vault->care_identity != NULL) {
-        sl_rc rc = sl_vault_journal(a->sl, &a->open, false, &a->journal, &why);
-        if (rc != SL_OK && rc != SL_E_RETRY) /* without a line it waits here */
-            return sl_fail(err, rc, "%s", why.text);
-    }
-    if (a->job->reader == NULL)
-        sl_journal_warn_replaced(a->journal, a->locker, &a->open.voice);
     return find_about(a, err);
 }
 
@@ -139,7 +141,9 @@ static sl_rc tell_one(struct adding *a, struct sl_story *s, struct sl_err *err)
 {
     struct sl_record_added done = { 0 };
 
-    sl_rc rc = sl_story_tell(s, &a->open, a->journal, &done, err);
+    if (s->whom == SL_STORY_LOCKER && (s->locker != a->locker || !a->checked))
+        SL_TRY(sl_locker_target_after(a->sl, &a->state, s->locker, &s->locker, err));
+    sl_rc rc = sl_story_tell(s, &a->open, a->state.journal, &done, err);
     a->waits |= done.waits;
     if (done.id[0] != '\0')
         SL_TRY(a->each(a->who, &done, rc == SL_OK ? err : NULL));
@@ -199,15 +203,18 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
 {
     AUTO_ADDING a = { .sl = sl, .job = job, .each = each, .who = who };
     bool sealed[SL_STORY_FILES] = { 0 };
+    bool any_plain = job->file_count == 0 && job->typed; /* a pipe may bring encrypted text */
 
     if (job->file_count > SL_STORY_FILES)
         return sl_fail(err, SL_E_USAGE,
                        _("cannot add more than %u files at once\n"
                          "  add the others afterwards with --about and the testimony's id"),
                        SL_STORY_FILES);
-    for (size_t i = 0; i < job->file_count; i++)
+    for (size_t i = 0; i < job->file_count; i++) {
         sealed[i] = sl_story_is_sealed(sl, job->files[i]);
-    SL_TRY(begin(&a, err));
+        any_plain |= !sealed[i] && !sl_is_std(job->files[i]);
+    }
+    SL_TRY(begin(&a, any_plain, err));
     SL_TRY(tell_rest(&a, sealed, err));
     for (size_t i = 0; i < job->file_count; i++)
         if (sealed[i])

@@ -359,7 +359,9 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
         sl_consent_warn(sl, &e.archive.all, e.chosen[i].account);
     SL_TRY(put_in_order(&e, err));
     SL_TRY(sl_proofs_begin(&e.archive, &to, job->court, &e.proofs, err));
-    SL_TRY(job->card != NULL ? sl_bundle_for(sl, job->card, job->out, &to, err)
+    const struct sl_production_state state =
+        sl_production_state_of(&e.archive.open, e.archive.journal);
+    SL_TRY(job->card != NULL ? sl_bundle_for(sl, &state, job->card, job->out, &to, err)
                              : sl_bundle_in(sl, job->out, true, &to, err));
     sl_rc rc = write_all(&e, &to, err);
     ret->texts = (unsigned)e.count;

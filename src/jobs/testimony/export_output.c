@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "base/windows_paths.h"
 #include "context/files.h"
+#include "context/recipients.h"
 #include "format/tar.h"
 
 #define PIECE_BYTES ((size_t)1 << 20)
@@ -47,8 +48,8 @@ sl_rc sl_bundle_in(struct sl *sl, const char *dir, bool fresh, struct sl_bundle 
     return make_folder(sl, dir, fresh, err);
 }
 
-sl_rc sl_bundle_for(struct sl *sl, const char *card, const char *path, struct sl_bundle *ret,
-                    struct sl_err *err)
+sl_rc sl_bundle_for(struct sl *sl, const struct sl_production_state *state, const char *card,
+                    const char *path, struct sl_bundle *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) header = sl_buf_upto(SL_AGE_HEADER_MAX);
     struct sl_age_key key = { 0 };
@@ -58,6 +59,7 @@ sl_rc sl_bundle_for(struct sl *sl, const char *card, const char *path, struct sl
                                .out.fd = -1,
                                .sealed = sl_buf_upto(PIECE_BYTES + SL_AGE_STREAM_SLACK) };
     SL_TRY(sl_card_file_read(sl, card, &to, err));
+    SL_TRY(sl_recipient_check(sl, state, to.card.sign, err));
     SL_TRY(sl_file_must_be_new(sl, path, err));
     SL_TRY(sl_out_plan(sl, path, false, &ret->out, err));
     SL_TRY(sl_out_begin(sl, &ret->out, err));

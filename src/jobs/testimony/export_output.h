@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/own.h"
+#include "context/production_state.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
 
@@ -25,8 +26,8 @@ struct sl_bundle {
 sl_rc sl_bundle_in(struct sl *sl, const char *dir, bool fresh, struct sl_bundle *ret,
                    struct sl_err *err);
 /* Write to one new file, encrypted to the person in the contact file `card`. */
-sl_rc sl_bundle_for(struct sl *sl, const char *card, const char *path, struct sl_bundle *ret,
-                    struct sl_err *err);
+sl_rc sl_bundle_for(struct sl *sl, const struct sl_production_state *state, const char *card,
+                    const char *path, struct sl_bundle *ret, struct sl_err *err);
 /* Write to a file that is already open. The caller still owns `fd`. */
 struct sl_bundle sl_bundle_over(struct sl *sl, int fd);
 void sl_bundle_clear(struct sl_bundle *b);

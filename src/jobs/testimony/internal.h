@@ -26,9 +26,8 @@ sl_rc sl_wiped_new(size_t bytes, struct sl_buf *ret, struct sl_err *err);
 void sl_wiped_clear(struct sl_buf *b);
 #define SL_AUTO_WIPED __attribute__((cleanup(sl_wiped_clear))) struct sl_buf
 
-/* Find the locker with this name. NULL means the only locker, or else "notes". */
-sl_rc sl_record_locker(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
-                       struct sl_err *err);
+/* If *name is NULL, set it to the name of the only locker, or else to "notes". */
+sl_rc sl_record_locker_name(const struct sl_vault *v, const char **name, struct sl_err *err);
 
 /* ---- a testimony being prepared ---- */
 

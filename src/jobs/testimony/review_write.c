@@ -10,6 +10,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "context/recipients.h"
 #include "testimony/consent.h"
 
 #define AFTER_MAX 32u /* sortings that one entry lists, besides the entry before it */
@@ -54,6 +55,22 @@ static sl_rc write_step(struct sl *sl, struct sl_archive *a, const struct sl_tol
                           sizeof words / sizeof *words, sl_view_of(as->summary), err);
 }
 
+/* A review counts only in the locker of its testimony, so it cannot go to a replacement. */
+static sl_rc warn_if_exposed(struct sl *sl, struct sl_archive *a, int locker, struct sl_err *err)
+{
+    const struct sl_production_state state = sl_production_state_of(&a->open, a->journal);
+    struct sl_err exposed = { 0 };
+
+    if (locker >= 0)
+        SL_TRY(sl_locker_warning(&state, locker, &exposed, err));
+    if (exposed.rc != SL_OK)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("this review is stored with its testimony in locker '%s', whose key may be "
+                  "stolen: the thief can read both"),
+                a->open.vault->lockers[locker].alias);
+    return SL_OK;
+}
+
 /* More sortings than one entry can list take several entries. */
 sl_rc sl_sorting_write(struct sl *sl, struct sl_archive *a, const struct sl_told *told,
                        const char *text, const struct sl_record_sorted *as,
@@ -64,6 +81,7 @@ sl_rc sl_sorting_write(struct sl *sl, struct sl_archive *a, const struct sl_told
     size_t next = 0;
     sl_rc rc = SL_OK;
 
+    SL_TRY(warn_if_exposed(sl, a, told->locker, err));
     SL_TRY(sl_sortings_current(&a->all, told, &current, err));
     do {
         size_t used = (size_t)snprintf(step.after, sizeof step.after, "%s", step.id);

@@ -11,7 +11,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/quorum.h"
-#include "journal/later_lockers.h"
+#include "context/recipients.h"
 #include "publish/letter_files.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
@@ -20,22 +20,18 @@
 #define PAGE_BYTES_MAX (16u << 20)
 
 /* What people tell must not be sealed to a key that nobody can put together. */
-static void doubt_locker(struct sl *sl, struct sl_vault_open *o, int locker,
-                         char ret[SL_VAULT_DOUBT])
+static void doubt_locker(const struct sl_production_state *s, int locker, char ret[SL_VAULT_DOUBT])
 {
-    const struct sl_vault *v = o->vault;
-    SL_AUTO_FREE(journal) *j = NULL;
+    const struct sl_vault *v = s->open->vault;
 
     if (v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
         return;
-    if (v->care_identity != NULL &&
-        sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &j, NULL) == SL_OK)
-        sl_vault_doubt(v, j, ret);
+    if (s->journal != NULL)
+        sl_vault_doubt(v, s->journal, ret);
     else
         (void)snprintf(
             ret, SL_VAULT_DOUBT, "%s",
             _("cannot check that enough trustees can unlock the locker: no keeper answers"));
-    sl_journal_warn_replaced(j, locker, &o->voice);
 }
 
 static sl_rc write_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
@@ -56,6 +52,8 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
                         struct sl_tell_page_made *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(production_state) state = { 0 };
+    const char *name = job->locker;
     int locker = -1;
 
     *ret = (struct sl_tell_page_made){ 0 };
@@ -63,8 +61,11 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_record_locker(sl, &open, job->locker, &locker, err));
-    doubt_locker(sl, &open, locker, ret->doubt);
+    SL_TRY(sl_production_read(sl, &open, SL_READ_GLANCE, &state, err));
+    SL_TRY(sl_record_locker_name(open.vault, &name, err));
+    SL_TRY(sl_locker_target(sl, &state, name, &locker, err));
+    sl_production_warn_silent(sl, &state);
+    doubt_locker(&state, locker, ret->doubt);
     SL_TRY(write_page(sl, &open.vault->lockers[locker].recipient, job->out, ret, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", open.vault->lockers[locker].alias);
     return SL_OK;

@@ -63,16 +63,37 @@ bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
            !sl_journal_revoked(j, r->requester);
 }
 
+/* Without a keeper, the founder is the only requester who needs no --vouch. After a motion, even
+ * that key may have been voted out. */
+static sl_rc check_founder(const struct sl_production_state *s, const struct sl_request *r,
+                           struct sl_err *err)
+{
+    char words[SL_WORDS_BYTES];
+
+    if (!sl_same(r->requester, s->open->vault->maker, sizeof r->requester) ||
+        sl_believed(s->remembered, SL_ENTRY_ORDER, NULL) == NULL)
+        return SL_OK;
+    sl_words_of("key", (struct sl_view){ r->requester, sizeof r->requester }, words);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("no keeper is reachable, and a motion may have replaced the administrator who "
+                     "sent this request\n"
+                     "  connect a keeper; or ask the other trustees, call the requester, and "
+                     "compare the verification code of their key: %s\n"
+                     "  if they are still the administrator, add --vouch"),
+                   words);
+}
+
 /* A key that this home knows, and not as that of a member: a kit's that was found, say. For these
  * nobody can vouch. Whose key the maker took back may be free, and the maker's home in strange
  * hands: the trustee who knows their voice decides. */
-sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
-                       const struct sl_request *r, bool vouch, struct sl_err *err)
+sl_rc sl_asker_may_ask(const struct sl_production_state *s, const struct sl_request *r, bool vouch,
+                       struct sl_err *err)
 {
     char who[SL_ALIAS_MAX + 1] = "", words[SL_WORDS_BYTES];
+    const struct sl_journal *j = s->known;
 
-    if (j == NULL || sl_asker_is_member(j, v, r, who))
-        return SL_OK;
+    if (j == NULL || sl_asker_is_member(j, s->open->vault, r, who))
+        return vouch ? SL_OK : check_founder(s, r, err);
     enum sl_role role = sl_journal_role_of(j, r->requester, who);
     if (role == 0 || (role == SL_ROLE_MEMBER && vouch))
         return SL_OK;

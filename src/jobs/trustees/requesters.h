@@ -9,6 +9,7 @@
 
 #include <safelight.h>
 
+#include "context/production_state.h"
 #include "journal/duplicate_names.h"
 #include "quorum/request.h"
 
@@ -35,8 +36,8 @@ bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
                         const struct sl_request *r, char who[SL_ALIAS_MAX + 1]);
 /* Checks a request that came as a file. Returns SL_E_REFUSED if the journal knows its key and that
  * key's requests must not be approved. */
-sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
-                       const struct sl_request *r, bool vouch, struct sl_err *err);
+sl_rc sl_asker_may_ask(const struct sl_production_state *s, const struct sl_request *r, bool vouch,
+                       struct sl_err *err);
 
 struct sl_asked_row {
     const struct sl_journal_entry *entry;

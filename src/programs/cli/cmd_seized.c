@@ -15,12 +15,15 @@ const char *sl_cli_seized_page(void)
 {
     return _("protect future cards after a key folder or kit was seized\n"
              "\n"
-             "usage: safelight seized NAME [--locker LOCKER]... [--dry-run]\n"
+             "usage: safelight seized NAME [--locker LOCKER]... [--only LOCKER]... [--dry-run]\n"
              "\n"
              "For the administrator. Revokes the key of the person NAME, replaces every locker\n"
              "that the person could read, and lists what you must do next. The crews get new\n"
              "kits, and type the same commands as before. Cards that were already offloaded\n"
              "stay readable for whoever has the seized key folder.\n"
+             "\n"
+             "With trustees, or if a keeper does not answer, the journal cannot show all that\n"
+             "the person could read. Every locker is then replaced.\n"
              "\n"
              "A kit cannot read anything, so a seized kit is only revoked. A trustee or an\n"
              "administrator can be replaced only by a vote: the command then says how.\n"
@@ -28,8 +31,10 @@ const char *sl_cli_seized_page(void)
              "It is safe to run the command again: it continues, and creates nothing twice.\n"
              "Exit 6 means that too few keepers are reachable.\n"
              "\n"
-             "      --locker LOCKER  also replace this locker; needed if the person unlocked\n"
-             "                       it with a request that was sent as a file\n"
+             "      --locker LOCKER  also replace this locker, for example if the person\n"
+             "                       had a copy of its key\n"
+             "      --only LOCKER    replace only this locker: you are sure that the person\n"
+             "                       could read no other\n"
              "      --dry-run        show what would be done, and change nothing\n");
 }
 
@@ -49,7 +54,8 @@ static const char *state_word(enum sl_seized_state state)
     static const char *const words[] = { [SL_SEIZED_DOUBTFUL] = "doubtful",
                                          [SL_SEIZED_PLANNED] = "planned",
                                          [SL_SEIZED_WAITING] = "waiting",
-                                         [SL_SEIZED_REPLACED] = "replaced" };
+                                         [SL_SEIZED_REPLACED] = "replaced",
+                                         [SL_SEIZED_LEFT_OUT] = "left-out" };
 
     return words[state];
 }
@@ -91,9 +97,14 @@ static void print_locker(struct sl_cli_out *o, const struct sl_seized_locker *l)
                         name.text, sl_typed(l->name).text);
         return;
     }
-    sl_cli_sentence(o, _("Whoever has the seized key folder can read locker '%s' for ever.\n"),
-                    name.text);
-    if (l->state == SL_SEIZED_PLANNED)
+    sl_cli_sentence(
+        o,
+        l->certain ? _("Whoever has the seized key folder can read locker '%s' for ever.\n")
+                   : _("Safelight cannot rule out that the seized key can read locker '%s'.\n"),
+        name.text);
+    if (l->state == SL_SEIZED_LEFT_OUT)
+        sl_cli_print(o, "%s", _("  This run does NOT replace it, because you used --only\n"));
+    else if (l->state == SL_SEIZED_PLANNED)
         sl_cli_print(o, "%s",
                      _("  It is not replaced yet: new footage still goes into this locker.\n"));
     else if (l->state == SL_SEIZED_WAITING)
@@ -118,11 +129,10 @@ static void print_lockers(struct sl_cli_out *o, const struct sl_seized_done *d)
         sl_cli_sentence(o, "%s",
                         _("The journal shows no locker that the seized key could read, so no "
                           "locker is replaced.\n"));
-    sl_cli_sentence(
-        o, "%s",
-        _("Safelight may not know every locker that the person could read: a request that was sent "
-          "as a file, or a key that was copied, leaves no trace in the journal. If the person "
-          "could read another locker, run this again with: --locker NAME\n"));
+    if (!d->trustees && d->silent_count == 0)
+        sl_cli_sentence(o, "%s",
+                        _("A key that was copied leaves no trace in the journal. If the person "
+                          "could read another locker, run this again with: --locker NAME\n"));
 }
 
 /* ---- what is left to do ---- */
@@ -239,6 +249,19 @@ static void step_revoke_kits(struct steps *s, const struct sl_seized_done *d)
     }
 }
 
+/* A key folder that reaches only the silent keepers would go on trusting the seized key. */
+static void step_silent_keepers(struct steps *s, const struct sl_seized_done *d)
+{
+    if (d->silent_count == 0 || !d->revoked)
+        return;
+    begin_step(s, "connect",
+               _("These keepers did not answer, and may not have the revocation. When each is "
+                 "connected again, bring it up to date."));
+    for (unsigned i = 0; i < d->silent_count; i++)
+        sl_cli_print(&s->c->out, "     '%s'\n", sl_cli_show(d->silent[i]).text);
+    add_command(s, true, "send");
+}
+
 static void print_steps(struct steps *s, const struct sl_seized_done *d)
 {
     bool replaced = false;
@@ -255,10 +278,14 @@ static void print_steps(struct steps *s, const struct sl_seized_done *d)
     if (d->old.kit_count > 0)
         step_kits(s, d);
     begin_step(s, "other-writers",
-               _("Pages for witnesses and members' own key folders also go on encrypting to the "
-                 "old locker. Give each witness a new page (safelight record page), and a kit to "
-                 "each member who offloads or adds testimony. Restart any Safelight that is "
-                 "still running."));
+               _("Old pages for witnesses, and offloads from members' own key folders, go on "
+                 "encrypting to the old locker. Give each witness a new page (safelight record "
+                 "page), and a kit to each member who offloads or adds testimony. Restart any "
+                 "Safelight that is still running."));
+    if (d->trustees)
+        begin_step(s, "trustees",
+                   _("Tell the trustees to approve nothing for the seized key. A trustee who "
+                     "reaches no keeper does not learn that it is revoked."));
     step_readers(s, d);
     if (d->old.kit_count > 0)
         step_revoke_kits(s, d);
@@ -297,6 +324,7 @@ static void write_json(struct sl_json_pen *p, const struct sl_seized_done *d, bo
         sl_cli_pen_name(p, "kit_name", "kit_name64", l->kit_name);
         sl_json_word(p, "state", state_word(l->state));
         sl_json_bool(p, "again", l->again);
+        sl_json_bool(p, "certain", l->certain);
         sl_json_end(p);
     }
     sl_json_end(p);
@@ -315,8 +343,10 @@ static void report(struct sl_cli *c, const struct sl_seized_done *d, bool dry_ru
         print_lockers(&c->out, d);
     }
     sl_json_array(steps.pen, "steps");
-    if (rc == SL_OK && !dry_run)
+    if (rc == SL_OK && !dry_run) {
         print_steps(&steps, d);
+        step_silent_keepers(&steps, d);
+    }
     sl_json_end(steps.pen);
     if (rc != SL_OK || !dry_run)
         return;
@@ -332,6 +362,7 @@ sl_rc sl_cli_seized(struct sl_cli *c, struct sl_err *err)
     struct sl_seized job = { 0 };
     const struct sl_cli_option own[] = {
         { "locker", .list = &job.lockers, .count = &job.locker_count },
+        { "only", .list = &job.only, .count = &job.only_count },
         { "dry-run", .yes = &job.dry_run },
         { 0 },
     };

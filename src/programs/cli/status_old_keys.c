@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The part of `safelight status` that follows up on a replaced locker: the kits that may still
- * encrypt to its key, and the rolls that they have written since.
+ * The part of `safelight status` that follows up on a seizure: the lockers that a revoked key can
+ * read, the kits that may still encrypt to such a locker, and the rolls that they have written.
  */
 #include <safelight/seized.h>
 
@@ -14,7 +14,7 @@ static void print_kits(struct sl_cli_out *o, const struct sl_old_key_use *use)
         return;
     sl_cli_print(o, "%s", _("kits that may still encrypt to a replaced locker:\n"));
     for (size_t i = 0; i < use->kit_count; i++)
-        sl_cli_sentence(o, _("  kit '%s' was made before locker '%s' replaced '%s'\n"),
+        sl_cli_sentence(o, _("  kit '%s' does not know that locker '%s' replaced '%s'\n"),
                         sl_cli_show(use->kits[i].alias).text,
                         sl_cli_show(use->kits[i].replacement).text,
                         sl_cli_show(use->kits[i].locker).text);
@@ -23,12 +23,55 @@ static void print_kits(struct sl_cli_out *o, const struct sl_old_key_use *use)
                       "old kit when it has sent everything (see: safelight help kit)\n"));
 }
 
+static void print_exposed_locker(struct sl_cli *c, const struct sl_locker_exposure *l)
+{
+    sl_cli_sentence(&c->out,
+                    l->certain ? _("  locker '%s': the revoked key of '%s' can read it\n")
+                               : _("  locker '%s': the revoked key of '%s' may have unlocked it "
+                                   "with a request in a file\n"),
+                    sl_cli_show(l->locker).text, sl_cli_show(l->reader).text);
+    sl_cli_print(&c->out, _("    to replace it, the administrator runs: safelight seized %s\n"),
+                 sl_typed(l->reader).text);
+}
+
+static sl_rc report_exposure(struct sl_cli *c, const struct sl_status_rolls *rolls,
+                             struct sl_json_pen *pen, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(exposure) all = { 0 };
+
+    SL_TRY(sl_status_exposure(rolls, &all, err));
+    if (all.locker_count > 0)
+        sl_cli_print(&c->out, "%s", _("exposed lockers that still take new footage:\n"));
+    sl_json_array(pen, "exposed_lockers");
+    for (size_t i = 0; i < all.locker_count; i++) {
+        print_exposed_locker(c, &all.lockers[i]);
+        sl_json_object(pen, NULL);
+        sl_cli_pen_name(pen, "locker", "locker64", all.lockers[i].locker);
+        sl_cli_pen_name(pen, "alias", "alias64", all.lockers[i].reader);
+        sl_json_bool(pen, "certain", all.lockers[i].certain);
+        sl_json_end(pen);
+    }
+    sl_json_end(pen);
+    sl_json_array(pen, "exposed_kits");
+    for (size_t i = 0; i < all.writers.kit_count; i++) {
+        const char *alias = all.writers.kits[i].alias;
+        sl_cli_sentence(&c->out, _("  kit '%s' may write to an exposed locker\n"),
+                        sl_cli_show(alias).text);
+        sl_json_object(pen, NULL);
+        sl_cli_pen_name(pen, "alias", "alias64", alias);
+        sl_json_end(pen);
+    }
+    sl_json_end(pen);
+    return SL_OK;
+}
+
 sl_rc sl_cli_old_key_use(struct sl_cli *c, const struct sl_status_rolls *rolls,
                          struct sl_json_pen *pen, struct sl_err *err)
 {
     SL_AUTO_CLEAR(old_key_use) use = { 0 };
     sl_rc rc = SL_OK;
 
+    SL_TRY(report_exposure(c, rolls, pen, err));
     SL_TRY(sl_status_old_key_use(rolls, &use, err));
     print_kits(&c->out, &use);
     sl_cli_old_kits_json(pen, &use);

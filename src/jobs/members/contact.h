@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Reads a contact file for a command that both shows it and encrypts to it.
+ */
+#pragma once
+
+#include <safelight/contact.h>
+
+#include "context/files.h"
+
+/* Works like sl_contact_look(), and also stores the keys in *card (identity.c). */
+sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_person_card *card,
+                      struct sl_contact_shown *ret, struct sl_err *err);
