@@ -42,16 +42,16 @@ function lockerLines(answer) {
         ? warning(say(_("The locker %s is not replaced, although this key may have received it."),
             one.locker))
         : make("div raid", {},
-            make("p", {}, say(_("Whoever has this key can read the locker %s for ever."),
-                one.locker)),
+            make("p", {}, say(one.certain
+                ? _("Whoever has this key can read the locker %s for ever.")
+                : _("Whoever has this key may be able to read the locker %s."), one.locker)),
             make("p", {}, one.state === "replaced"
                 ? say(_("New kits write to the locker %s."), one.replacement)
                 : _("A new locker will replace it for future cards."))));
 }
 
 /**
- * The journal does not show a request that was sent as a file. With trustees, every other locker is
- * therefore ticked at first: replacing one too many costs less than missing one.
+ * The plan has every locker that the program cannot rule out. The user may know of a copied key.
  * @param {Told} plan of `seized --dry-run`
  * @param {Told[]} lockers of `locker list`
  * @returns {Promise<string[] | undefined>} more lockers to replace; nothing: cancel
@@ -61,9 +61,6 @@ function confirmSeizure(plan, lockers) {
         .flatMap((/** @type {Told} */ one) => [one.locker, one.replacement]);
     const others = plan.role === "kit" ? [] : lockers.filter((one) =>
         !one.replaced_by && !planned.includes(one.locker)).map((one) => one.locker);
-    // A repeated run would otherwise replace the replacements of the first.
-    const likely = (/** @type {string} */ name) => plan.trustees && !(plan.again &&
-        plan.role === "member" && lockers.some((one) => one.replaced_by === name));
     const ticked = () => others.filter((locker, i) =>
         /** @type {HTMLInputElement} */ (part("also-" + i)).checked);
     return question("confirm-seizure", (done) => [
@@ -72,7 +69,7 @@ function confirmSeizure(plan, lockers) {
         others.length > 0 && make("fieldset", {}, make("legend", {},
             _("Could this person read any of these lockers? Each ticked locker is replaced.")),
         others.map((locker, i) => make("label check", {}, make("input", { id: "also-" + i,
-            type: "checkbox", checked: likely(locker) && "" }), named(locker)))),
+            type: "checkbox" }), named(locker)))),
         warning(_("This cannot be undone. Nothing has been changed yet.")),
         button("yes", _("Revoke the key"), () => done(ticked()), "main"),
         button("no", _("No: cancel"), () => done())]);
@@ -89,6 +86,7 @@ function seizureStepText(step) {
         "grant": _("Grant the new locker to each editor."),
         "revoke-kit":
             _("Revoke an old kit only when its crew has the new one, and has sent everything."),
+        "connect": _("Some keepers did not answer. When they are back, repeat these steps."),
     };
     return texts[step];
 }

@@ -48,10 +48,10 @@ static void revoked_key__cannot_have_a_new_locker_replaced(void)
     const sl_rc approved = crew_answer(&c, NULL, "t1", true);
     CHECK(approved == SL_E_MISSING || approved == SL_E_REFUSED);
     CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_OK);
-    CHECK(done.again && done.locker_count == 2 && done.lockers[0].again &&
-          strcmp(done.lockers[0].replacement, "sound-2") == 0 &&
-          done.lockers[1].state == SL_SEIZED_DOUBTFUL);
-    CHECK_EQ(crew_later_lockers(&c), 1);
+    CHECK(done.again && done.locker_count == 3 && done.lockers[0].again && done.lockers[1].again &&
+          strcmp(done.lockers[1].replacement, "sound-2") == 0 &&
+          done.lockers[2].state == SL_SEIZED_DOUBTFUL);
+    CHECK_EQ(crew_later_lockers(&c), 2);
     crew_end(&c);
 }
 
@@ -82,7 +82,7 @@ static void name_with_two_keys__is_refused_and_the_key_is_accepted(void)
     inside_leave(&in);
     CHECK_EQ(crew_later_lockers(&c), 0);
     CHECK_EQ(crew_seized(&c, NULL, key, &done), SL_OK);
-    CHECK(done.revoked && done.role == SL_SEIZED_MEMBER && done.locker_count == 1);
+    CHECK(done.revoked && done.role == SL_SEIZED_MEMBER && done.locker_count == 2);
     sl_secret_free(stranger.sign.bytes);
     crew_end(&c);
 }

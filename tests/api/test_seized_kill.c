@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `seized` is killed at each of its writes and run again. The key is then revoked, and there is
- * exactly one new locker.
+ * exactly one replacement of each locker.
  */
 #include "api/seized.h"
 #include "sample.h"
 
-#define SHORT_STRIDE 7u
+#define SHORT_STRIDE 11u
 
 struct attempt {
     struct crew *c;
@@ -25,7 +25,7 @@ static void die_in_seized(void *who)
     CHECK_EQ(crew_seized(a->c, &os.fault.os, CREW_EDITOR, &done), SL_OK);
 }
 
-static void seized__killed_at_any_write_creates_one_locker(void)
+static void seized__killed_at_any_write_creates_nothing_twice(void)
 {
     SL_AUTO_CLEAR(seized_done) done = { 0 };
     struct crew c;
@@ -39,11 +39,13 @@ static void seized__killed_at_any_write_creates_one_locker(void)
         ended = world_apart(die_in_seized, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);
         CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_OK);
-        CHECK(done.revoked && done.locker_count == 1 &&
+        CHECK(done.revoked && done.locker_count == 2 &&
               done.lockers[0].state == SL_SEIZED_REPLACED &&
-              strcmp(done.lockers[0].replacement, "sound-2") == 0);
+              strcmp(done.lockers[0].replacement, "camera-2") == 0 &&
+              done.lockers[1].state == SL_SEIZED_REPLACED &&
+              strcmp(done.lockers[1].replacement, "sound-2") == 0);
         if (check_failures == 0)
-            CHECK_EQ(crew_later_lockers(&c), 1);
+            CHECK_EQ(crew_later_lockers(&c), 2);
     }
     printf("# stopped before write %ju: %s\n", (uintmax_t)a.at, c.w.err.text);
     CHECK(a.at > 20 && sample_injected(a.at, 1, SHORT_STRIDE));
@@ -54,7 +56,7 @@ static void seized__killed_at_any_write_creates_one_locker(void)
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(seized__killed_at_any_write_creates_one_locker),
+        CASE(seized__killed_at_any_write_creates_nothing_twice),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

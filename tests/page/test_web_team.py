@@ -183,7 +183,7 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.confirm("take-office")
     steps.click("in-office", "seized")
     steps.click("whose-key", f"holder-{holders(laptop, ed)['maker']['key']}")
-    steps.click("confirm-seizure", "yes")  # the journal shows no request, but camera is ticked
+    steps.click("confirm-seizure", "yes")  # with trustees, every locker is replaced
     window.reads("New kits write to the locker camera-2.")
     steps.click("seizure-steps", "read")
     propose_two_trustees(laptop, window, steps)

@@ -58,26 +58,26 @@ that "seized__leaves_the_administrator_to_a_vote" fails 5 "safelight order maker
 that "seized__gives_that_advice_to_any_member" fails 5 "safelight order maker" as fay seized maker
 that "seized__replaces_no_locker_for_a_kit" fails 2 "--instead-of camera" \
     as maker seized "$old" --locker camera
-that "dry_run__names_the_locker" reports 0 lockers "locker state" "camera planned" \
-    maker seized ed --dry-run
+that "dry_run__names_every_locker" reports 0 lockers "locker state certain" \
+    "camera planned True, sound planned False" maker seized ed --dry-run
 that "none_of_this__wrote_anything" is "$(objects)" "$before"
 
 # --- the seizure, with a keeper away
 mv keepers/2 away
-that "seized__waits_for_keepers" reports 6 lockers "replacement state" "camera-2 waiting" \
-    maker seized ed
+that "seized__waits_for_keepers" reports 6 lockers "replacement state" \
+    "camera-2 waiting, sound-2 waiting" maker seized ed
 that "seized__has_revoked_the_key_already" is "$(field revoked .json)" true
 exits 6 "kit__waits_too" as maker kit camera --out early.kit --new-no-passphrase
 mv away keepers/2
 that "seized__continues" reports 0 lockers "locker replacement state again" \
-    "camera camera-2 replaced True" maker seized ed
+    "camera camera-2 replaced True, sound sound-2 replaced True" maker seized ed
 before=$(objects)
 as maker seized ed >.printed 2>&1
 that "seized__creates_nothing_twice" is "$(objects)" "$before"
-that "dry_run__knows_the_replacement" reports 0 lockers "replacement state" "camera-2 replaced" \
-    maker seized ed --dry-run
+that "dry_run__knows_the_replacement" reports 0 lockers "replacement state" \
+    "camera-2 replaced, sound-2 replaced" maker seized ed --dry-run
 that "printed_commands__make_kits" pasted maker " kit camera " --new-no-passphrase
-that "printed_command__asks_for_the_locker" pasted fay " open " "--out request.txt"
+that "printed_command__asks_for_the_locker" pasted fay " open camera-2 " "--out request.txt"
 that "old_kit__goes_on_working" shoots "$old.kit" A002
 that "new_kit__takes_the_same_command" shoots "$old-3.kit" A003
 
@@ -116,20 +116,24 @@ that "printed_commands__revoke_the_old_kits" pasted maker " kit revoke "
 that "status__lists_no_revoked_kit" reports 0 old_kits alias "" maker status
 
 # --- a second seizure: the request was a file, but a grant shows that she had the key
-that "seized__cannot_see_a_request_in_a_file" reports 0 lockers locker "" maker seized fay --dry-run
+that "seized__allows_for_a_request_in_a_file" reports 0 lockers "locker certain" \
+    "camera False, camera-2 False, sound False, sound-2 False" maker seized fay --dry-run
 granted_by_invitation() {
     opens maker sound ana bo && newcomer person gil &&
         as maker invite cards/gil.card --grant sound && as fay locker grant camera-2 cards/gil.card
 }
 that "the_story__has_a_third_editor" granted_by_invitation
-that "seized__sees_who_granted" reports 0 lockers locker "camera-2" maker seized fay --dry-run
+that "seized__sees_who_granted" reports 0 lockers "locker certain" \
+    "camera False, camera-2 True, sound False, sound-2 False" maker seized fay --dry-run
+that "the_second_editor__is_revoked_too" as maker person revoke fay
 that "person_revoke__revokes" as maker person revoke gil
 cp "$work/.said" .printed
 that "person_revoke__prints_the_command" pasted maker " seized " "--json >.json"
 that "seized__replaces_granted_lockers" is "$(values lockers locker replacement kit_name)" \
-    "camera-2 camera-3 camera, sound sound-2 sound"
+    "camera camera-3 camera, camera-2 camera-3 camera, sound sound-3 sound, sound-2 sound-3 sound"
 that "seized__shares_a_replacement_that_is_not_exposed" reports 0 lockers "locker replacement" \
-    "camera camera-3, camera-2 camera-3" maker seized fay --locker camera
+    "camera camera-3, camera-2 camera-3, sound sound-3, sound-2 sound-3" \
+    maker seized fay --locker camera
 that "seized__lists_the_kits_of_the_first_seizure" is "$(values old_kits alias)" "$old-3, $old-4"
 that "kit__has_the_third_key" as maker kit camera --out third.kit --new-no-passphrase
 that "third_kit__takes_the_same_command" shoots third.kit A005
@@ -143,7 +147,8 @@ that "seized__waits_for_settle" fails 5 "order settle" as reza seized maker
 that "settle__names_the_next_commands" fails 0 "locker new --instead-of" \
     as reza order settle --undo 0
 that "seized__replaces_what_the_administrator_read" reports 0 lockers "locker replacement" \
-    "sound sound-3" reza seized maker
+    "camera camera-4, camera-2 camera-4, camera-3 camera-4, sound sound-4, sound-2 sound-4, \
+sound-3 sound-4" reza seized maker
 that "trustees__unlock_the_third_key" opens reza camera-3 ana bo
 that "the_last_card__comes_back" comes reza camera-3 A005
 

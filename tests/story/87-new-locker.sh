@@ -157,10 +157,10 @@ that "a_reader__cannot_write_to_it" \
 that "a_member__is_warned_and_offloads" fails 0 "still writes to the old one" offloads eva E001
 that "another_administrator_home__makes_no_kit_for_it" \
     refused 5 not-writable copy kit camera-2 --out x.kit --new-no-passphrase
-that "another_administrator_home__is_warned" fails 0 "still writes to the old one" \
-    as copy kit camera --out stale.kit --new-no-passphrase
+that "another_administrator_home__makes_no_kit_for_the_old_one" \
+    refused 5 locker-replaced copy kit camera --out stale.kit --new-no-passphrase
 that "  and_opens_the_old_locker" opens copy camera ana bo
-that "  and_is_still_warned" fails 0 "still writes to the old one" offloads copy E002
+that "  and_is_warned_when_it_offloads" fails 0 "still writes to the old one" offloads copy E002
 that "the_vault_files__do_not_have_it" vault_is_unchanged
 that "two_homes__both_replace_it" both_replace
 that "a_name_that_two_have__is_refused" refused 2 ambiguous-name eva open camera-3 --reason cut

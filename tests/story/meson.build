@@ -105,6 +105,7 @@ foreach story, suites : {
   # What a seizure finds: most of the work is searching, and the memory of a running program takes
   # root.
   '70-seizure': ['long'],
+  '72-exposed-keys': ['long'],
   '72-new-keys': ['long'],
   '72-old-habits': ['root'],
   '72-seized-home': ['long'],

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "format/field_writer.h"
 
 sl_rc sl_moment_read(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_moment *ret,
                      struct sl_err *err)

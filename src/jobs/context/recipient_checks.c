@@ -106,5 +106,5 @@ sl_rc sl_recipient_check(struct sl *sl, const struct sl_production_state *s,
                   _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
                     "  ask the person for a new contact file, made with a new key"),
                   sl_show(alias).text);
-    return sl_fail_kind(err, SL_E_REFUSED, "recipient-revoked");
+    return sl_fail_kind(err, SL_E_REFUSED, "contact-revoked");
 }

@@ -44,6 +44,6 @@ sl_rc sl_locker_check_current(struct sl *sl, const struct sl_production_state *s
 /* Writes a warning to *ret if the locker was replaced, or a revoked key can read it. */
 sl_rc sl_locker_warning(const struct sl_production_state *s, int locker, struct sl_err *ret,
                         struct sl_err *err);
-/* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("recipient-revoked"). */
+/* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("contact-revoked"). */
 sl_rc sl_recipient_check(struct sl *sl, const struct sl_production_state *s,
                          const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);

@@ -10,7 +10,6 @@
 
 #include "base/utf8.h"
 #include "context/entry_order.h"
-#include "format/field_writer.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
@@ -199,18 +198,38 @@ static sl_rc add_rolls(const struct sl_journal *j, const struct sl_id *replaced,
     return sl_journal_sound(j, err);
 }
 
-sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc add_uses(struct sl_journal *j, const struct sl_journal_later *l,
+                      struct sl_old_key_use *use, struct sl_err *err)
 {
+    const char *replaced = l->depth > 0 ? sl_journal_locker_name(j, &l->said.replaces) : NULL;
+    struct sl_moment m;
+
+    if (!l->trusted || replaced == NULL)
+        return SL_OK;
+    SL_TRY(sl_moment_read(j, l->entry, &m, err));
+    SL_TRY(add_kits(j, replaced, l, &m, use, err));
+    return add_rolls(j, &l->said.replaces, replaced, &m, use, err);
+}
+
+static const struct sl_journal_later *next_by_name(const struct sl_journal *j,
+                                                   const struct sl_journal_later *after)
+{
+    const struct sl_journal_later *next = NULL;
+
     for (size_t i = 0; i < j->later.count; i++) {
         const struct sl_journal_later *l = &j->later.at[i];
-        const char *replaced = l->depth > 0 ? sl_journal_locker_name(j, &l->said.replaces) : NULL;
-        struct sl_moment m;
-        if (!l->trusted || replaced == NULL)
-            continue;
-        SL_TRY(sl_moment_read(j, l->entry, &m, err));
-        SL_TRY(add_kits(j, replaced, l, &m, use, err));
-        SL_TRY(add_rolls(j, &l->said.replaces, replaced, &m, use, err));
+        if ((after == NULL || strcmp(l->shown, after->shown) > 0) &&
+            (next == NULL || strcmp(l->shown, next->shown) < 0))
+            next = l;
     }
+    return next;
+}
+
+/* A kit is listed with the first replacement that it lacks. The order of the ids is random. */
+sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err)
+{
+    for (const struct sl_journal_later *l = NULL; (l = next_by_name(j, l)) != NULL;)
+        SL_TRY(add_uses(j, l, use, err));
     return SL_OK;
 }
 

@@ -177,19 +177,32 @@ static sl_rc replace_lockers(struct seizure *s, bool certain, struct sl_err *err
     return SL_OK;
 }
 
+/* Writes the arguments that repeat this job. Returns false if they do not fit. */
+static bool write_arguments(const struct sl_seized *job, char *ret, size_t size)
+{
+    size_t used = (size_t)snprintf(ret, size, "seized %s", sl_typed(job->name).text);
+
+    for (size_t i = 0; i < job->only_count && used < size; i++)
+        used +=
+            (size_t)snprintf(ret + used, size - used, " --only %s", sl_typed(job->only[i]).text);
+    for (size_t i = 0; i < job->locker_count && used < size; i++)
+        used += (size_t)snprintf(ret + used, size - used, " --locker %s",
+                                 sl_typed(job->lockers[i]).text);
+    return used < size;
+}
+
 /* A replacement that waits for keepers does not delay the others, so it is reported last. */
 static sl_rc fail_if_waiting(const struct seizure *s, struct sl_err *err)
 {
-    const struct sl_seized *job = s->job;
     const struct sl_vault *v = s->open.vault;
-    char again[sizeof "seized " + sizeof sl_typed(job->name).text];
+    char again[120]; /* it must fit into the message */
+    const bool fits = write_arguments(s->job, again, sizeof again);
 
-    (void)snprintf(again, sizeof again, "seized %s", sl_typed(job->name).text);
-    for (size_t i = 0; i < s->done->locker_count && !job->dry_run; i++) {
+    for (size_t i = 0; i < s->done->locker_count && !s->job->dry_run; i++) {
         const struct sl_seized_locker *l = &s->done->lockers[i];
-        if (l->state == SL_SEIZED_WAITING) /* without its options, `seized` would do other work */
+        if (l->state == SL_SEIZED_WAITING)
             return sl_later_unproved(v, s->journal, sl_vault_locker(v, l->replacement),
-                                     job->only_count + job->locker_count == 0 ? again : NULL, err);
+                                     fits ? again : NULL, err);
     }
     return SL_OK;
 }
