@@ -85,7 +85,7 @@ that "the_administrator__encrypts_that_file_anew" \
     fails 0 "anew to locker 'notes-2'" as maker record add sent.age
 that "the_thief__reads_only_the_first_text" is "$(as ed record list 2>&1 | grep -c 'three days')" 1
 remarks() { as fay --json offload card --to camera --roll B001 >.json && field remarks .json; }
-that "a_members_card__has_a_warning_beside_the_verdict" fails 0 "key may be stolen: use" remarks
+that "a_members_card__has_a_warning_beside_the_verdict" fails 0 "key may be stolen: for" remarks
 
 rm -r keepers/1 keepers/2
 that "seized__names_the_keepers_to_connect" \

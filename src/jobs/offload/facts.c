@@ -421,10 +421,11 @@ static struct sl_unplugged judge_with(const struct offload *o, bool mates, struc
     if (o->in->key_in_memory)
         sl_facts_know(&f, SL_WHY_KEY_IN_MEMORY);
     if (o->in->exposed)
-        sl_facts_tell(&f, SL_REMARK,
-                      _("this card is encrypted to locker '%s', whose key may be stolen: use a new "
-                        "kit from the administrator for the next cards"),
-                      o->in->vault->lockers[o->in->locker].alias);
+        sl_facts_tell(
+            &f, SL_REMARK,
+            _("this card is encrypted to locker '%s', whose key may be stolen: for the next cards, "
+              "ask the administrator for a kit in which that key is replaced"),
+            o->in->vault->lockers[o->in->locker].alias);
     sl_reports_tell(o, &f);
     remark_others(o, &f);
     remark_rest(o, &f);
