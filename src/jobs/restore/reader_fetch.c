@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "keeper/other_copies.h"
 #include "restore/reader_internal.h"
 #include "restore/record_damage.h"
 
@@ -283,29 +284,24 @@ static void take_wrong(struct sl_looking *l, struct look_ask *a, sl_rc rc, const
 
 /* ---- one hand ---- */
 
-static sl_rc get_leaves(struct sl_looking *l, struct hand *h, const struct look_ask *a,
-                        const struct look_head *known, struct look_head *ret, struct sl_err *err)
+static sl_rc read_leaves(struct hand *h, const struct look_ask *a, const struct sl_object *name,
+                         const struct look_head *known, struct look_head *ret, struct sl_err *err)
 {
     const struct look_load *load = a->load;
     const struct sl_pack_at *at = &load->pack->at;
     struct sl_shard_id id = { &h->key, at->number, load->number[a->place] };
     size_t len = run_bytes(load);
-    struct sl_object name;
 
-    if (known != NULL)
-        *ret = *known;
     sl_keyring_unwrap(&at->tags, sl_secret_fill(h->key.bytes));
-    sl_object_by_wrapped(&at->names, SL_OBJECT_FULL, &l->in.vault->keepers[a->place].id, at->number,
-                         id.number, ret->attempt, &name);
     bool together = known == NULL && load->first == 0;
     if (known == NULL) {
-        SL_TRY(sl_keeper_get(h->keeper, &name, 0, SL_SHARD_HEAD_BYTES + (together ? len : 0),
+        SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_SHARD_HEAD_BYTES + (together ? len : 0),
                              a->bytes, err));
         SL_TRY(sl_shard_head_read(h->tags, &id, (struct sl_view){ a->bytes, SL_SHARD_HEAD_BYTES },
                                   &ret->head, err));
     }
     if (!together)
-        SL_TRY(sl_keeper_get(h->keeper, &name, sl_shard_leaf_at(load->first), len,
+        SL_TRY(sl_keeper_get(h->keeper, name, sl_shard_leaf_at(load->first), len,
                              a->bytes + SL_SHARD_HEAD_BYTES, err));
     for (unsigned i = 0; i < load->count; i++) {
         const uint8_t *leaf = a->bytes + SL_SHARD_HEAD_BYTES + (size_t)i * SL_LEAF_BYTES;
@@ -314,6 +310,24 @@ static sl_rc get_leaves(struct sl_looking *l, struct hand *h, const struct look_
                                    err));
     }
     return SL_OK;
+}
+
+static sl_rc get_leaves(struct sl_looking *l, struct hand *h, const struct look_ask *a,
+                        const struct look_head *known, struct look_head *ret, struct sl_err *err)
+{
+    const struct sl_pack_at *at = &a->load->pack->at;
+    struct sl_object name;
+    sl_rc rc = SL_OK;
+
+    if (known != NULL)
+        *ret = *known;
+    sl_object_by_wrapped(&at->names, SL_OBJECT_FULL, &l->in.vault->keepers[a->place].id, at->number,
+                         a->load->number[a->place], ret->attempt, &name);
+    do {
+        rc = read_leaves(h, a, &name, known, ret, err);
+    } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
+             sl_keeper_try_other_copy(h->keeper, &name));
+    return rc;
 }
 
 /* Under whichever attempt's name. The first that is right counts, else the worst. */

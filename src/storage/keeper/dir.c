@@ -82,7 +82,10 @@ static sl_rc open_folder(const struct sl_os *os, int root, const char *folder, c
 
 static void dir_free(struct sl_keeper *k)
 {
-    sl_shelf_free(mine(k)->shelf);
+    for (unsigned i = 0; i < mine(k)->copy_count; i++)
+        sl_shelf_free(mine(k)->copies[i].shelf);
+    sl_dir_strays_forget(mine(k), SL_OBJECT_FULL);
+    sl_dir_strays_forget(mine(k), SL_OBJECT_SLIP);
     free(k);
 }
 
@@ -116,9 +119,11 @@ static sl_rc note_copy(void *who, struct dir_copy *copy, struct sl_err *err)
         f->keeper->within = copy->within;
         memcpy(k->plain, copy->plain, sizeof k->plain);
         copy->folder = -1;
-    } else if (k->copy[0] == '\0') {
-        memcpy(k->copy, copy->plain, sizeof k->copy);
+        return SL_OK;
     }
+    if (k->copy[0] == '\0')
+        memcpy(k->copy, copy->plain, sizeof k->copy);
+    sl_dir_copy_add(f->keeper, &copy->folder, f->keeper->copies[0].name, false);
     return SL_OK;
 }
 
@@ -130,19 +135,22 @@ static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, s
     struct sl_os_space space = { 0 };
     char name[SL_FOLDER_TEXT], path[PATH_TEXT];
 
+    sl_id_text(at->folder, name);
+    memcpy(k->copies[0].name, name, sizeof name);
+    k->copy_count = 1;
+    k->os = at->os;
     if (!at->create)
         SL_TRY(sl_keeper_dir_find(at, note_copy, &f, err));
     if (folder.fd < 0)
         SL_TRY(open_there(at, keeper->plain, &folder.fd, err));
     if (at->os->space(at->os->self, folder.fd, &space) != 0)
         return sl_fail_errno(err, _("keeper '%s': cannot query its file system"), keeper->plain);
-    k->os = at->os;
     k->in_memory = space.in_memory;
     k->cached_below = space.cached_below || at->os->proves_nothing;
     k->zfs = space.zfs;
     SL_TRY(sl_shelf_new(at->os, folder.fd, &k->shelf, err));
     folder.fd = -1; /* the shelf's */
-    sl_id_text(at->folder, name);
+    k->copies[0].shelf = k->shelf;
     sl_shelf_lies_at(k->shelf, lies_at(keeper->plain, name, path));
     return SL_OK;
 }
@@ -199,28 +207,47 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
 }
 
 /* Open an object and insist on its length. *direct says whether reads pass the page cache by. */
-static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, bool *direct, int *ret,
-                         struct sl_err *err)
+static sl_rc open_file(struct dir_keeper *k, const struct dir_file *file, enum sl_object_kind kind,
+                       bool *direct, int *ret, struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
-    char text[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
 
-    sl_object_text(name, text);
-    sl_rc rc = SL_E_MISSING;
-    if (*direct)
-        rc = sl_shelf_open(k->shelf, text, O_DIRECT, &bytes, &f.fd, err);
-    if (rc != SL_OK) { /* tmpfs and some FUSE refuse O_DIRECT; any other trouble comes again */
-        *direct = false;
-        SL_TRY(sl_shelf_open(k->shelf, text, 0, &bytes, &f.fd, err));
-    }
-    if (bytes != sl_object_bytes(name->kind))
+    /* tmpfs and some FUSE refuse O_DIRECT; any other trouble comes again */
+    const bool opened =
+        *direct && sl_shelf_open(file->shelf, file->path, O_DIRECT, &bytes, &f.fd, NULL) == SL_OK;
+    if (!opened)
+        SL_TRY(sl_shelf_open(file->shelf, file->path, 0, &bytes, &f.fd, err));
+    if (bytes != sl_object_bytes(kind))
         return sl_fail(err, SL_E_BROKEN,
-                       _("the stored file %s has %llu bytes at the keeper instead of %zu"), text,
-                       (unsigned long long)bytes, sl_object_bytes(name->kind));
+                       _("the stored file %s has %llu bytes at the keeper instead of %zu"),
+                       file->proper, (unsigned long long)bytes, sl_object_bytes(kind));
+    *direct = opened;
     *ret = f.fd;
     f.fd = -1;
     return SL_OK;
+}
+
+/* Opens the object's proper file, or else another (other_copies.h). Errors are about the former. */
+static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, bool *direct, int *ret,
+                         struct sl_err *err)
+{
+    const unsigned rejected = sl_dir_files_rejected(k, name);
+    struct dir_file file = { .shelf = k->shelf }, other;
+    struct sl_err why = { 0 };
+
+    if (rejected > 0 && sl_dir_other_file(k, name, rejected - 1, &other) &&
+        open_file(k, &other, name->kind, direct, ret, NULL) == SL_OK)
+        return SL_OK;
+    sl_object_text(name, file.proper);
+    file.path = file.proper;
+    const sl_rc rc = open_file(k, &file, name->kind, direct, ret, &why);
+    if (rc == SL_OK || (sl_dir_other_file(k, name, 0, &other) &&
+                        open_file(k, &other, name->kind, direct, ret, NULL) == SL_OK))
+        return SL_OK;
+    if (err != NULL)
+        *err = why;
+    return rc;
 }
 
 static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,

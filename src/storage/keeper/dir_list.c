@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Lists the objects in a folder keeper: f/ab/abcd... and s/ab/abcd.... Names that Safelight never
- * creates (a file manager's files, a stranger's links) are counted and skipped.
+ * creates (a file manager's files, a stranger's links) are counted and skipped. Objects that are
+ * only in another copy of the folder, or misplaced (other_copies.h), are listed too, each once.
  */
 #include <errno.h>
 #include <stdio.h>
@@ -13,6 +14,7 @@
 
 struct walk {
     struct dir_keeper *keeper;
+    unsigned copy; /* index in keeper->copies */
     enum sl_object_kind kind;
     uint8_t pair;   /* which folder it is, ... */
     char folder[8]; /* ... "f/ab" */
@@ -20,6 +22,7 @@ struct walk {
     sl_keeper_each each;
     void *who;
     uint64_t odd;
+    bool stopped; /* by `each` */
 };
 
 static sl_rc see_file(void *who, const struct sl_os_entry *entry, struct sl_err *err)
@@ -27,12 +30,16 @@ static sl_rc see_file(void *who, const struct sl_os_entry *entry, struct sl_err 
     struct walk *w = who;
     struct sl_object name = { 0 };
     const struct sl_os *os = w->keeper->os;
+    struct dir_file other;
     struct stat st;
 
     if (!sl_keeper_listed(w->kind, w->pair, entry->name, &name)) {
         w->odd++;
+        sl_dir_search_prefix(w->keeper, w->kind, w->pair);
         return SL_OK;
     }
+    if (sl_dir_copies_have(w->keeper, w->copy, &name))
+        return SL_OK;
     /* Not opened: there are as many as there are entries and packs. */
     if (os->fstatat(os->self, w->dir, entry->name, &st) != 0)
         return errno == ENOENT
@@ -42,7 +49,12 @@ static sl_rc see_file(void *who, const struct sl_os_entry *entry, struct sl_err 
         w->odd++;
         return SL_OK;
     }
-    return w->each(w->who, &name, (uint64_t)st.st_size, err);
+    uint64_t bytes = (uint64_t)st.st_size;
+    if (bytes != sl_object_bytes(w->kind) && sl_dir_other_file(w->keeper, &name, 0, &other))
+        bytes = sl_object_bytes(w->kind);
+    const sl_rc rc = w->each(w->who, &name, bytes, err);
+    w->stopped = rc != SL_OK;
+    return rc;
 }
 
 /* After one run as root, or on another's disk, a folder may be closed to who lists: the others
@@ -66,21 +78,36 @@ static sl_rc see_folder(void *who, const struct sl_os_entry *entry, struct sl_er
 {
     struct walk *w = who;
     const struct sl_os *os = w->keeper->os;
+    const struct sl_shelf *shelf = w->keeper->copies[w->copy].shelf;
     struct sl_view pair = sl_view_of(entry->name);
     struct stat st = { 0 };
 
     (void)snprintf(w->folder, sizeof w->folder, "%c/%.2s", (char)w->kind, entry->name);
     if (sl_hex_read(pair, &w->pair, 1) &&
-        os->fstatat(os->self, sl_shelf_dir(w->keeper->shelf), w->folder, &st) != 0)
+        os->fstatat(os->self, sl_shelf_dir(shelf), w->folder, &st) != 0)
         return sl_fail_errno(err, _("cannot examine folder '%s'"), w->folder);
     if (!S_ISDIR(st.st_mode)) {
         w->odd++;
         return SL_OK;
     }
     struct sl_err why = { 0 };
-    return pass_shut(w->keeper,
-                     sl_shelf_list_open(w->keeper->shelf, w->folder, &w->dir, see_file, w, &why),
+    return pass_shut(w->keeper, sl_shelf_list_open(shelf, w->folder, &w->dir, see_file, w, &why),
                      &why, err);
+}
+
+/* A failing second copy is reported, but must not make the first one unreachable. */
+static sl_rc list_other_copy(struct walk *w, const char *top, struct sl_err *err)
+{
+    struct sl_keeper *k = &w->keeper->keeper;
+    struct sl_err why = { 0 };
+
+    const sl_rc rc = sl_shelf_list(w->keeper->copies[w->copy].shelf, top, see_folder, w, &why);
+    if (rc != SL_OK && w->stopped)
+        return sl_fail(err, rc, "%s", why.text);
+    if (rc != SL_OK)
+        (void)snprintf(k->shut, sizeof k->shut, _("a second copy cannot be read: %.200s"),
+                       why.text);
+    return SL_OK;
 }
 
 sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
@@ -91,7 +118,14 @@ sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
     char top[2] = { (char)kind, '\0' };
 
     struct sl_err why = { 0 };
+    sl_dir_strays_forget(d, kind);
     sl_rc rc = pass_shut(d, sl_shelf_list(d->shelf, top, see_folder, &w, &why), &why, err);
+    if (rc == SL_OK)
+        sl_dir_search_duplicates(d, kind);
+    for (w.copy = 1; rc == SL_OK && w.copy < d->copy_count; w.copy++)
+        rc = list_other_copy(&w, top, err);
+    if (rc == SL_OK)
+        rc = sl_dir_strays_list(d, kind, each, who, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("listing keeper '%s'"), k->plain);
     *odd = w.odd;

@@ -8,6 +8,7 @@
 #include "durable/store.h"
 #include "format/setup.h"
 #include "keeper/keeper.h"
+#include "keeper/other_copies.h"
 #include "net/net.h"
 
 extern const struct sl_keeper_kind sl_keeper_dir;
@@ -20,6 +21,20 @@ extern const struct sl_keeper_kind sl_keeper_keep;
  * list(). */
 sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
 
+#define DIR_COPIES_MAX 8u
+
+struct dir_source { /* an open copy of a keeper's folder */
+    struct sl_shelf *shelf;
+    char name[SL_KEEPER_PLAIN];
+    bool duplicate; /* it is beside the keeper's folder, under a name such as "ID (1)" */
+};
+
+struct dir_strays { /* the files of one kind that were found outside their proper place */
+    struct dir_stray *at;
+    size_t count, room;
+    bool sorted, searched, prefix_searched[256];
+};
+
 struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     struct sl_keeper keeper;
     const struct sl_os *os;
@@ -29,7 +44,42 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     bool zfs;                   /* the cache is that of ZFS */
     unsigned shards;            /* shards stored through this handle */
     struct sl_folder_id within; /* as in struct sl_keeper_place */
+
+    struct dir_source copies[DIR_COPIES_MAX]; /* the first has `shelf`; the others are only read */
+    unsigned copy_count;
+    bool siblings_searched;
+    struct dir_strays strays[2];
+    struct sl_misplaced unsearched;
+    uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_dir_files_rejected() */
+    unsigned rejected;
 };
+
+/* ---- dir_misplaced.c ---- */
+
+/* Adds a copy to read from. If the handle takes the descriptor, *folder becomes -1. */
+void sl_dir_copy_add(struct dir_keeper *k, int *folder, const char *name, bool duplicate);
+/* Whether one of the first `count` copies has a file in the object's proper place. */
+bool sl_dir_copies_have(const struct dir_keeper *k, unsigned count, const struct sl_object *name);
+/* The first searches folders such as "f (1)" and "f/ac (1)". The second also searches "f/ac". */
+void sl_dir_search_duplicates(struct dir_keeper *k, enum sl_object_kind kind);
+void sl_dir_search_prefix(struct dir_keeper *k, enum sl_object_kind kind, uint8_t prefix);
+/* Lists the objects that only these searches have found. */
+sl_rc sl_dir_strays_list(struct dir_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
+                         void *who, struct sl_err *err);
+void sl_dir_strays_forget(struct dir_keeper *k, enum sl_object_kind kind);
+
+struct dir_file { /* borrows from the handle; `path` may point to `proper` */
+    const struct sl_shelf *shelf;
+    const char *path;
+    char proper[SL_OBJECT_TEXT];
+};
+/* Finds alternative `number` (from 0) to an object's proper file. It has the right length. */
+bool sl_dir_other_file(struct dir_keeper *k, const struct sl_object *name, unsigned number,
+                       struct dir_file *ret);
+/* How many files of this object sl_keeper_try_other_copy() has passed over. */
+unsigned sl_dir_files_rejected(const struct dir_keeper *k, const struct sl_object *name);
+
+/* ---- the other files ---- */
 
 /* One copy of a keeper's folder, wherever its disk is mounted. */
 struct dir_copy {

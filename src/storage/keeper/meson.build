@@ -4,6 +4,7 @@ sources = files(
   'dir.c',
   'dir_find.c',
   'dir_list.c',
+  'dir_misplaced.c',
   'dir_write_test.c',
   'failure_domains.c',
   'keeper.c',

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "base/utf8.h"
+#include "keeper/other_copies.h"
 #include "transfer/fetch_request.h"
 
 #define NEED_LOW_MAX 7u /* a larger pack may not fit 64 MiB */
@@ -194,9 +195,13 @@ static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_req
         struct sl_object name;
         sl_object_by_wrapped(&e->pack.names, SL_OBJECT_FULL, &g->vault->keepers[e->place].id,
                              e->pack.number, e->number, attempt, &name);
-        sl_rc rc = e->proves != NULL ? prove(h, e, &name, room, ret, &why)
-                   : uncached        ? fetch_uncached(h, e, &name, room, &ret->held, &why)
-                                     : fetch(h, e, &name, room, &ret->held, &why);
+        sl_rc rc = SL_OK;
+        do {
+            rc = e->proves != NULL ? prove(h, e, &name, room, ret, &why)
+                 : uncached        ? fetch_uncached(h, e, &name, room, &ret->held, &why)
+                                   : fetch(h, e, &name, room, &ret->held, &why);
+        } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
+                 sl_keeper_try_other_copy(h->keeper, &name));
         if (rc != SL_OK && rc != SL_E_MISSING)
             sl_first_line(ret->trouble, sizeof ret->trouble, why.text);
         if (rc == SL_OK || sl_held_of(rc) == SL_HELD_UNHEARD)

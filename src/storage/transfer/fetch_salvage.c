@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "keeper/other_copies.h"
 #include "transfer/fetch_request.h"
 
 _Static_assert(SL_NEED_MAX *SL_LEAF_BYTES <= SL_FULL_BYTES, "one leaf of each slice fits `object`");
@@ -98,8 +99,11 @@ static void take_from_keeper(struct sl_gather *g, struct salvage *s, unsigned pl
             struct sl_object name;
             sl_object_by_wrapped(&s->pack->names, SL_OBJECT_FULL, &keeper->id, id.pack, id.number,
                                  n, &name);
-            const uint64_t got = read_leaves(h.keeper, &name, wanted_from(s, id.number), s->object);
-            take(s, id.number, s->object, sl_shard_valid_leaves(h.tags, &id, s->object, got));
+            do {
+                const uint64_t got =
+                    read_leaves(h.keeper, &name, wanted_from(s, id.number), s->object);
+                take(s, id.number, s->object, sl_shard_valid_leaves(h.tags, &id, s->object, got));
+            } while (sl_keeper_try_other_copy(h.keeper, &name));
         }
     }
     sl_hand_clear(g, &h, place);

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "journal/internal.h"
+#include "journal/second_copy.h"
 #include "pipeline/threads.h"
 
 #define WINDOW     64u                   /* slips under way and waiting for their turn: 4 MiB */
@@ -69,7 +70,7 @@ static void fetch(struct ahead *a, size_t errand, struct sl_keeper *handle, bool
     if (gone)
         (void)sl_fail(&s->why, SL_E_RETRY, _("the keeper became unreachable"));
     else
-        (void)sl_keeper_get(handle, &name, 0, SL_SLIP_BYTES, s->slip, &s->why);
+        (void)sl_journal_get_entry(a->j, handle, &name, s->slip, &s->why);
 }
 
 /* Does this hand fetch from that keeper? With several for one they have nobody else. */

@@ -17,6 +17,7 @@
 #include "journal/internal.h"
 #include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
+#include "journal/second_copy.h"
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
 
@@ -31,7 +32,7 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
                        const struct sl_object *name, uint8_t *slip, struct sl_buf *plain,
                        struct opened_slip *ret, struct sl_err *err)
 {
-    sl_rc rc = sl_keeper_get(k->handle, name, 0, SL_SLIP_BYTES, slip, err);
+    sl_rc rc = sl_journal_get_entry(j, k->handle, name, slip, err);
 
     if (rc == SL_E_SYSTEM) /* once may be chance: who fills it would give it again */
         rc = sl_keeper_get(k->handle, name, 0, SL_SLIP_BYTES, slip, err);

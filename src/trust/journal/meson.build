@@ -47,6 +47,7 @@ sources = files(
   'roll_proxies.c',
   'rollback_check.c',
   'rolls.c',
+  'second_copy.c',
   'session_by_key.c',
   'sessions.c',
   'succession.c',

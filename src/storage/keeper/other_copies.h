@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A folder keeper may hold an object outside its proper place: in a second copy of the keeper's
+ * folder, or under a name that a sync client gave it ("ac (1)/NAME", "NAME (conflicted copy)").
+ * Reads and listings include these files. Both functions do nothing for a server.
+ */
+#pragma once
+
+#include "keeper/keeper.h"
+
+/* Call it after an object's content proved wrong. Returns true if there is another file for this
+ * object, which the handle then reads. After false, the handle reads the first file again. */
+bool sl_keeper_try_other_copy(struct sl_keeper *k, const struct sl_object *name);
+
+struct sl_misplaced {
+    uint64_t count;
+    char example[SL_KEEPER_PLAIN]; /* printable; relative to the keeper's location */
+};
+struct sl_misplaced_files {           /* only objects that are not in their proper place too */
+    struct sl_misplaced readable;     /* they have the right length */
+    struct sl_misplaced placeholders; /* the wrong length, or a name such as NAME.part */
+    struct sl_misplaced unsearched;   /* beyond the limits of the search */
+};
+/* Searches the whole keeper. */
+void sl_keeper_find_misplaced(struct sl_keeper *k, struct sl_misplaced_files *ret);
