@@ -6,7 +6,9 @@
 
 #include <stdio.h>
 
+#include "base/message.h"
 #include "home/secret_files.h"
+#include "keeper/keeper.h"
 
 #define NAME_ROOM (SL_FOLDER_TEXT + 2u) /* "l-" and the keeper's id */
 #define WORD      "lost"
@@ -44,4 +46,16 @@ sl_rc sl_lost_mark(struct sl_home *h, struct sl_vault *v, size_t place, bool los
         return rc;
     v->lost = lost ? v->lost | 1u << place : v->lost & ~(1u << place);
     return SL_OK;
+}
+
+void sl_lost_explain(const struct sl_vault *v, size_t place, sl_rc rc, struct sl_err *err)
+{
+    const char *url = v->keepers[place].url;
+    char plain[SL_KEEPER_PLAIN];
+
+    if (!sl_vault_lost(v, place) ||
+        (rc != SL_E_MISSING && (rc != SL_E_RETRY || sl_keeper_is_dialled(url))))
+        return;
+    (void)sl_plain(sl_view_of(url), plain, sizeof plain);
+    (void)sl_fail(err, rc, _("the keeper is marked as lost, and its data is not in '%s'"), plain);
 }

@@ -16,6 +16,10 @@ void sl_lost_load(struct sl_home *h, struct sl_vault *v);
 sl_rc sl_lost_mark(struct sl_home *h, struct sl_vault *v, size_t place, bool lost,
                    struct sl_err *err);
 
+/* Call it with the result of opening keeper `place`. If the keeper is absent and marked as lost, it
+ * replaces the message, which would ask for the disk. */
+void sl_lost_explain(const struct sl_vault *v, size_t place, sl_rc rc, struct sl_err *err);
+
 static inline bool sl_vault_lost(const struct sl_vault *v, size_t place)
 {
     return (v->lost >> place & 1) != 0;

@@ -4,6 +4,7 @@
  * this one place, so that no operation can omit the network proxy.
  */
 #include "home/home.h"
+#include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 
 void sl_vault_way_to(const struct sl_os *os, const struct sl_vault *v, size_t place,
@@ -28,5 +29,7 @@ sl_rc sl_vault_reach(const struct sl_os *os, const struct sl_vault *v, size_t pl
 
     sl_vault_way_to(os, v, place, &at);
     at.create = create;
-    return sl_keeper_open(&at, ret, err);
+    const sl_rc rc = sl_keeper_open(&at, ret, err);
+    sl_lost_explain(v, place, rc, err);
+    return rc;
 }

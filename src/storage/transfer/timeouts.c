@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "home/lost_keepers.h"
 #include "transfer/internal.h"
 
 sl_rc sl_fleet_new(struct sl_fleet **ret, struct sl_err *err)
@@ -148,6 +149,7 @@ sl_rc sl_way_reach(const struct sl_way *w, size_t place, struct sl_keeper **ret,
     sl_rc rc = sl_keeper_open(&at, ret, &why);
     if (rc == SL_OK)
         return SL_OK;
+    sl_lost_explain(w->vault, place, rc, &why);
     sl_way_heard(w, place, rc, &why);
     return sl_fail(err, rc, "%s", why.text);
 }
