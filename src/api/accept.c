@@ -18,7 +18,6 @@
 #include "context/files.h"
 #include "context/forward_entries.h"
 #include "context/mail_copy.h"
-#include "context/moved_keepers.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
@@ -27,6 +26,8 @@
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
 #include "members/invitation_journal_check.h"
+#include "members/invitation_keepers.h"
+#include "members/recovered_keepers.h"
 #include "members/signers_state.h"
 #include "trustees/motion_handover.h"
 
@@ -171,25 +172,6 @@ static sl_rc take_lockers(struct accepting *a, struct sl_err *err)
     return SL_OK;
 }
 
-/* The keeper whose folder brought the person back may lie nowhere else any more. */
-static void note_place(struct accepting *a)
-{
-    struct sl_vault *v = a->vault;
-
-    for (size_t i = 0; a->found != NULL && i < v->keeper_count; i++) {
-        struct sl_keeper_info *k = &v->keepers[i];
-        if (!sl_id_same(&k->id, &a->found->keeper) ||
-            sl_moved_answers(a->sl, v, i, &k->id, NULL) == SL_OK)
-            continue;
-        sl_tell(a->sl, SL_SAY_INFO,
-                _("keeper '%s' does not answer at its old location, so it will be read from where "
-                  "you found it: %s"),
-                k->alias, sl_show(a->found->root).text);
-        (void)snprintf(k->url, sizeof k->url, "%s", a->found->root);
-        k->labels[0] = '\0'; /* they said how the other place is reached */
-    }
-}
-
 static sl_rc fill_vault(struct accepting *a, struct sl_err *err)
 {
     SL_TRY(sl_vault_new(&a->vault, err));
@@ -211,7 +193,6 @@ static sl_rc fill_vault(struct accepting *a, struct sl_err *err)
     }
     SL_TRY(sl_access_proxy(a->sl, a->job->proxy, v, err)); /* this person's own */
     sl_vault_net(a->sl, &a->job->at, v);
-    note_place(a);
     return take_lockers(a, err);
 }
 
@@ -279,6 +260,8 @@ static sl_rc ask_journal(struct accepting *a, const struct sl_quorum *q, struct 
         SL_TRY(ask_mail(a, &vouched, err));
     else if (!a->in.handed_on)
         return ask_of_makers(a, err);
+    else if (a->found != NULL)
+        SL_TRY(sl_recovered_look(a->sl, a->found, &a->in, &a->founding, a->vault, &vouched, err));
     else
         SL_TRY(sl_vouched_look(a->sl, &a->in, &a->founding, a->vault, &vouched, err));
     ret->keepers = vouched.keepers;
@@ -375,6 +358,8 @@ static sl_rc is_this(void *who, const char *alias, struct sl_err *err)
         return SL_OK;
     (void)snprintf(l->alias, sizeof l->alias, "%s", alias);
     l->role = v->role;
+    if (l->a->job->proxy == NULL) /* before any keeper is contacted */
+        memcpy(l->a->vault->net.proxy, v->net.proxy, sizeof v->net.proxy);
     return SL_OK;
 }
 
@@ -461,10 +446,8 @@ static sl_rc take_up_again(struct accepting *a, const char *alias, struct sl_err
     a->vault->heirs = here->heirs;
     sl_secret_free(SL_TAKE(a->vault->state.bytes)); /* what this home remembers stays readable */
     SL_TRY(sl_secret_copy(sl_secret_expose(here->state.bytes), &a->vault->state.bytes, err));
-    if (a->job->proxy == NULL) {
-        memcpy(a->vault->net.proxy, here->net.proxy, sizeof here->net.proxy);
+    if (a->job->proxy == NULL)
         return SL_OK;
-    }
     memcpy(here->net.proxy, a->vault->net.proxy, sizeof here->net.proxy);
     return sl_home_save(a->home, here, a->me.words, err);
 }
@@ -538,6 +521,25 @@ static sl_rc keep_mail(struct accepting *a, struct sl_vault_open *o, struct sl_e
     return sl_fail_kind(err, SL_E_RETRY, "mail-incomplete");
 }
 
+/* BACK-7. The rest of the command uses the home's keepers too, because it may save its vault. */
+static sl_rc merge_keepers(struct accepting *a, struct sl_vault_open *o, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) here = { 0 };
+    struct sl_home_at at = a->job->at;
+    const enum sl_inviter_check check = a->mail_path != NULL  ? SL_INVITER_BY_MAIL
+                                        : a->job->out != NULL ? SL_INVITER_UNCHECKED
+                                        : a->own              ? SL_INVITER_SELF
+                                                              : SL_INVITER_AT_KEEPERS;
+
+    at.production = a->vault->alias;
+    SL_TRY(sl_vault_open_with(a->sl, &at, a->me.words, &here, err));
+    SL_TRY(sl_invitation_keepers_add(a->sl, &here, a->vault, a->in.by, check, err));
+    if (a->found != NULL)
+        SL_TRY(sl_recovered_catch_up(a->sl, &here, a->found, err));
+    o->tried = here.tried;
+    return sl_keepers_copy(a->sl, here.vault, a->vault, err);
+}
+
 static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err *err)
 {
     struct sl_vault_open o = { .voice = sl_vault_reporter(a->sl) };
@@ -563,9 +565,12 @@ static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err
     if (ret->again) {
         SL_TRY(take_up_again(a, here.alias, err));
         SL_TRY(check_mail_again(a, &o, err));
+        SL_TRY(merge_keepers(a, &o, err));
         SL_TRY(keep_grants(a, &o, ret, err));
     } else {
         SL_TRY(store(a, &o, ret, err));
+        if (a->found != NULL)
+            SL_TRY(sl_recovered_catch_up(a->sl, &o, a->found, err));
     }
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
     if (a->mail_path != NULL)
@@ -651,37 +656,4 @@ sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *
     sl_rc rc = job->invitation != NULL ? take_up(a, ret, err) : accept_again(sl, job, ret, err);
     accepting_free(a);
     return rc;
-}
-
-/* ---- trustee verify ---- */
-
-sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_accepted *ret,
-                      struct sl_err *err)
-{
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_share share = { 0 };
-    struct sl_quorum q;
-
-    *ret = (struct sl_accepted){ 0 };
-    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_TRUSTEE, &open, err));
-    if (sl_vault_trustee(open.vault) == 0) /* those before may have handed over since */
-        SL_TRY(sl_vault_journal_or_mail(sl, &open, &j, err));
-    if (open.vault->heirs.quorum_bytes == 0 && sl_vault_trustee(open.vault) == 0)
-        return sl_fail(
-            err, SL_E_RETRY,
-            _("the previous trustees have not handed over the key to the new trustees yet\n"
-              "  to see the motion that replaces them: safelight order"));
-    SL_TRY(sl_vault_quorum(open.vault, &q, err));
-    sl_rc rc = sl_vault_share(&open, &share, err);
-    if (rc == SL_OK)
-        rc = sl_share_check(&q, &share, err);
-    ret->number = share.number;
-    sl_share_clear(&share);
-    SL_TRY(rc);
-    (void)snprintf(ret->production, sizeof ret->production, "%s", open.vault->alias);
-    ret->need = q.need;
-    ret->trustees = q.count;
-    ret->lockers = (unsigned)open.vault->locker_count;
-    return SL_OK;
 }

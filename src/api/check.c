@@ -12,6 +12,7 @@
 #include "audit/check_journal.h"
 #include "base/message.h"
 #include "card/card.h"
+#include "context/misplaced_files.h"
 #include "context/quorum.h"
 #include "home/later_lockers.h"
 #include "home/state.h"
@@ -309,6 +310,8 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
         return recall_here(&open, job->roll, each, who, err);
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     sl_vault_doubt(open.vault, j, doubt);
+    if (!job->recall)
+        sl_misplaced_tell(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%zu roll was written with a revoked key and is not checked\n"

@@ -13,6 +13,7 @@
 #include "context/append_rights.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
@@ -210,6 +211,37 @@ static sl_rc same_place(const struct sl_vault *v, size_t place, const struct sl_
                    spec->alias, sl_typed(spec->alias).text);
 }
 
+/* A blank disk must not pass for the keeper that it replaces: the journal says what that keeper
+ * verified, and the old disk may turn up again. `typed` is "NAME=PLACE". */
+static sl_rc check_not_replacement(struct sl *sl, const struct sl_journal *j, size_t place,
+                                   const char *typed, struct sl_err *err)
+{
+    const struct sl_vault *v = j->vault;
+    const char *alias = v->keepers[place].alias;
+    char name[SL_ALIAS_MAX + 1];
+    unsigned number = 2;
+    size_t taken = 0;
+
+    if (!j->keepers[place].away)
+        return SL_OK;
+    do {
+        (void)snprintf(name, sizeof name, "%.*s-%u", (int)SL_ALIAS_MAX - 11, alias, number++);
+    } while (sl_vault_find_keeper(v, name, &taken, NULL) == SL_OK);
+    const char *where = typed + strcspn(typed, "=") + 1;
+    if (where[0] != '/') /* a server's address may contain a password */
+        where = "PLACE";
+    if (sl_vault_lost(v, place))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("keeper '%s' is marked as lost, and its replacement needs another name\n"
+                         "  run: safelight keeper add %s=%s"),
+                       alias, sl_typed(name).text, sl_typed(where).text);
+    sl_tell(sl, SL_SAY_WARNING,
+            _("keeper '%s' already exists, but is unreachable\n"
+              "  a replacement needs another name: safelight keeper add %s=%s"),
+            alias, sl_typed(name).text, sl_typed(where).text);
+    return SL_OK;
+}
+
 static sl_rc say_and_fill(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault_open *o,
                           size_t place, struct sl_filled *ret, struct sl_err *err)
 {
@@ -237,13 +269,10 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_keeper_spec_read(job->keeper, &spec, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &open, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    if (open.met_keepers) /* a number is drawn that no other keeper has */
-        return sl_fail(
-            err, SL_E_RETRY,
-            _("keepers were added from another key folder, and this one has just learnt of them\n"
-              "  check the list of keepers (safelight keeper list), then run this command again"));
+    SL_TRY(sl_keepers_must_be_complete(&open, err)); /* the new shard number must be unused */
     bool known = sl_vault_find_keeper(open.vault, spec.alias, &place, NULL) == SL_OK;
     if (known) {
+        SL_TRY(check_not_replacement(sl, j, place, job->keeper, err));
         SL_TRY(same_place(open.vault, place, &spec, err));
     } else {
         warn_if_half_are_away(sl, j);

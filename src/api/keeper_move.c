@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "keeper/keeper.h"
@@ -254,7 +255,7 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
         SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &open, err));
     else
         SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_vault_find_keeper(open.vault, job->alias, &place, err));
+    SL_TRY(sl_keepers_find(sl, &open, job->alias, &place, err));
     return job->place != NULL ? move(sl, job, &open, place, err)
                               : take_words(sl, job, &open, place, err);
 }

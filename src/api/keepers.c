@@ -12,6 +12,7 @@
 
 #include "audit/audit.h"
 #include "base/message.h"
+#include "context/follow_keepers.h"
 #include "home/lost_keepers.h"
 #include "keeper/failure_domains.h"
 #include "transfer/ledger_verified.h"
@@ -437,7 +438,7 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     if (alias != NULL)
-        SL_TRY(sl_vault_find_keeper(open.vault, alias, &only, err));
+        SL_TRY(sl_keepers_find(sl, &open, alias, &only, err));
     sl_way_begin(&way, sl_os_of(sl), open.vault, SL_PATIENCE_ANSWER);
     way.anew = true;
     if (way.net.silence_ms > TEST_MS)
@@ -473,6 +474,11 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
         .low_memory = o->low_memory,
     };
 
+    if (sl_vault_lost(o->vault, place) && j->keepers[place].away)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("a replacement for the lost keeper '%s' needs another name\n"
+                  "  the administrator adds it with: safelight keeper add NAME=PLACE"),
+                o->vault->keepers[place].alias);
     if (j->revoked_count > 0) /* whoever took a key could have any amount copied */
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%zu roll was written with a revoked key and is not copied\n"
@@ -518,7 +524,7 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
     size_t place = 0;
 
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
-    SL_TRY(sl_vault_find_keeper(open.vault, alias, &place, err));
+    SL_TRY(sl_keepers_find(sl, &open, alias, &place, err));
     for (size_t i = 0; i < open.vault->keeper_count; i++)
         left += i != place && !sl_vault_lost(open.vault, i);
     if (left == 0)
@@ -560,7 +566,7 @@ sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char 
 
     *ret = (struct sl_filled){ 0 };
     SL_TRY(sl_vault_open(sl, at, &open, err));
-    SL_TRY(sl_vault_find_keeper(open.vault, alias, &place, err));
+    SL_TRY(sl_keepers_find(sl, &open, alias, &place, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     SL_TRY(sl_keepers_fill(sl, &open, j, place, dry_run, ret, err));
     return check_other_keeper_answered(open.vault, j, place, err);

@@ -45,4 +45,5 @@ sources = files(
   'split.c',
   'status.c',
   'trustee_requests.c',
+  'trustee_verify.c',
 )

@@ -24,7 +24,6 @@ struct coming { /* somebody who has their words */
     char name[SL_PERSON_NAME_MAX + 1]; /* on the card */
     struct sl_found_back *found;
     size_t found_count;
-    char films[FOUND_MAX][SL_ALIAS_MAX + 1]; /* what each is called in the new home */
 };
 
 static void coming_clear(struct coming *c)
@@ -103,17 +102,26 @@ static sl_rc write_card(struct coming *c, struct sl_person_shown *ret, struct sl
 
 /* ---- the films ---- */
 
+/* Several keepers in one place each have a record of the same production: the newest counts. */
 static sl_rc take_found(void *who, struct sl_found_back *found, struct sl_err *err)
 {
     struct coming *c = who;
+    size_t i = 0;
 
-    if (c->found_count == FOUND_MAX)
+    while (i < c->found_count &&
+           memcmp(c->found[i].production, found->production, sizeof found->production) != 0)
+        i++;
+    if (i < c->found_count && c->found[i].number >= found->number)
+        return SL_OK;
+    if (i == FOUND_MAX)
         return sl_fail(err, SL_E_REFUSED,
                        _("that keeper's folder has more than %u records for restoring people's "
                          "keys from their recovery phrases, too many to search"),
                        FOUND_MAX);
-    c->found[c->found_count] = *found;
-    c->found[c->found_count++].plain = SL_TAKE(found->plain);
+    sl_secret_free(c->found[i].plain);
+    c->found[i] = *found;
+    c->found[i].plain = SL_TAKE(found->plain);
+    c->found_count += i == c->found_count ? 1 : 0;
     return SL_OK;
 }
 
@@ -126,16 +134,7 @@ static sl_rc find_films(struct coming *c, struct sl_err *err)
     return sl_way_back_find(c->sl, c->job->keeper, c->me.person, take_found, c, err);
 }
 
-/* Where copies of several keepers lie together, each has the way back of the same film. */
-static bool is_told(const struct coming *c, size_t i)
-{
-    for (size_t before = 0; before < i; before++)
-        if (strcmp(c->films[before], c->films[i]) == 0)
-            return true;
-    return false;
-}
-
-/* A name that was said is the first one's. Each folder is taken up: it is a keeper at hand. */
+/* A name that was said is the first one's. */
 static sl_rc take_up_films(struct coming *c, struct sl_back_come *ret, struct sl_err *err)
 {
     struct sl_accept job = { .at = c->job->at, .proxy = c->job->proxy };
@@ -144,9 +143,6 @@ static sl_rc take_up_films(struct coming *c, struct sl_back_come *ret, struct sl
         struct sl_accepted film;
         SL_TRY(sl_accept_own(c->sl, &job, &c->me, &c->found[i], &film, err));
         job.at.production = NULL;
-        (void)snprintf(c->films[i], sizeof c->films[i], "%s", film.production);
-        if (is_told(c, i))
-            continue;
         ret->films++;
         if (c->job->film != NULL)
             SL_TRY(c->job->film(c->job->who, &film, err));

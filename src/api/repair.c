@@ -8,6 +8,7 @@
 
 #include "api/health.h"
 #include "base/message.h"
+#include "context/misplaced_files.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
@@ -174,6 +175,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
                                    .one_thread = job->one_thread,
                                    .low_memory = job->at.low_memory };
     SL_TRY(sl_care_repair(&in, job, ret, err));
+    sl_misplaced_tell(sl, j);
     if (!job->dry_run)
         SL_TRY(record_obstacles(&open, j, ret, err));
     SL_TRY(sl_health_look(&open, j, true, &survey, &ret->health, err));

@@ -9,6 +9,7 @@
 #include "api/command_helpers.h"
 #include "api/health.h"
 #include "base/message.h"
+#include "context/misplaced_files.h"
 #include "transfer/findings.h"
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
@@ -79,6 +80,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
 
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
     SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
+    sl_misplaced_tell(sl, j);
     SL_TRY(sl_health_look(&open, j, true, &survey, &done.health, err));
     SL_TRY(job->roll != NULL ? find_damaged(&survey, job->roll, &roll, err)
                              : check_entries_lost(&survey, err));

@@ -13,6 +13,7 @@
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/duplicate_names.h"
+#include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/quorum.h"
 #include "home/lost_keepers.h"
@@ -348,6 +349,7 @@ static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct s
                       struct sl_status_rolls *rolls, struct sl_err *err)
 {
     SL_TRY(sl_vault_journal(sl, o, all, &rolls->journal, err));
+    describe(o, s); /* the journal may have added or moved keepers */
     look_at_journal(rolls->journal, s);
     SL_TRY(sl_namesakes_count(rolls->journal, &s->namesakes, err));
     SL_TRY(look_at_trustees(o, rolls->journal, s, err));
@@ -355,6 +357,8 @@ static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct s
     SL_TRY(sl_go_on(sl, err));
     SL_TRY(sl_survey_production(&rolls->survey, &rolls->health, err));
     sl_health_expect_keepers(o, &rolls->health);
+    if (all || rolls->health.level == SL_HEALTH_DAMAGED)
+        sl_misplaced_tell(sl, rolls->journal);
     sl_keepers_raids(o->vault, s->lines, rolls->survey.where, s->raids, &s->raid_count);
     SL_TRY(count_left(s, rolls, err));
     return judge_rolls(sl, o, rolls, err);

@@ -52,6 +52,7 @@ static inline void restored_shuffle(struct crew *c, uint32_t seed)
     glob_t slips;
 
     world_must(glob(world_path(&c->w, "keepers/*/*/s/*/*"), 0, NULL, &slips) == 0, "entries");
+    folder_remove(world_path(&c->w, RESTORED "/productions/film/seen")); /* from the restore */
     crew_must(c, sl_vault_open(sl, &at, &o, &c->w.err), RESTORED);
     restored_hide(c, &slips, seed, true);
     crew_must(c,

@@ -52,7 +52,7 @@ static void say_keeper(const struct world *w, struct sl *sl, const char *alias, 
 {
     char url[64];
 
-    (void)snprintf(url, sizeof url, "/nowhere/%s", alias);
+    (void)snprintf(url, sizeof url, "dav://127.0.0.1:1/%s", alias);
     (void)say_keeper_at(w, sl, alias, url, shard, words);
 }
 
@@ -84,7 +84,8 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
         CHECK_EQ(n, before);
         CHECK_EQ(open.met_keepers, i == 0);
         if (i == 0) {
-            CHECK(strstr(w.heard, "the administrator added keeper 'barn': /nowhere/barn") != NULL);
+            CHECK(strstr(w.heard,
+                         "the administrator added keeper 'barn': dav://127.0.0.1:1/barn") != NULL);
             CHECK_EQ(n, 2);
             continue;
         }
@@ -173,8 +174,8 @@ static bool lies_at(const struct world *w, struct sl *sl, const char *home, cons
     return strcmp(open.vault->keepers[0].url, url) == 0 && !j->keepers[0].away;
 }
 
-/* The maker says where it is; another home sees that first, then tries it, then keeps it. */
-static void keeper__that_moved_is_shown_and_then_taken_up(void)
+/* The maker says where it is; another home follows a folder at once, and keeps it (DEED-26). */
+static void keeper__that_moved_is_shown_and_taken_up(void)
 {
     struct world w;
     struct sl_err err = { 0 };
@@ -190,13 +191,54 @@ static void keeper__that_moved_is_shown_and_then_taken_up(void)
     CHECK_EQ(sl_keeper_move_one(sl, &job, &err), SL_OK);
     CHECK(lies_at(&w, sl, "abroad", after));
     CHECK_EQ(sl_keeper_move_one(sl, &job, &err), SL_OK); /* the same words again */
-    CHECK(!lies_at(&w, sl, "reader", after));
-    CHECK(strstr(w.heard, "the administrator says that keeper 'k1' has moved") != NULL);
     CHECK(lies_at(&w, sl, "reader", after));
     CHECK(strstr(w.heard, "keeper 'k1' answers at its new address") != NULL);
     w.heard[0] = '\0';
     CHECK(lies_at(&w, sl, "reader", after));
     CHECK(strstr(w.heard, "moved") == NULL); /* it stands in the home */
+    sl_end(sl);
+    world_end(&w);
+}
+
+static sl_rc make_kit(struct world *w)
+{
+    const char *const lockers[] = { "camera" };
+    const struct sl_kit_make job = { .at = at(w, "reader"),
+                                     .lockers = lockers,
+                                     .locker_count = 1,
+                                     .out = world_path(w, "cam.kit"),
+                                     .new_no_passphrase = true };
+    struct sl_kit_made made;
+    struct sl *sl = world_start(w, NULL);
+
+    return world_finish(w, sl, sl_kit_make_one(sl, &job, &made, &w->err));
+}
+
+/* DEED-26 */
+static void new_server__is_shown_before_a_kit_or_a_copy_gets_it(void)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    struct world w;
+
+    world_new(&w, 2, 1);
+    struct sl *sl = world_start(&w, NULL);
+    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "reader"), SL_OK);
+    const struct sl_id attic = say_keeper_at(&w, sl, "attic", "/nowhere/attic", 200, "");
+    say_keeper(&w, sl, "barn", 201, "");
+    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_E_RETRY);
+    CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "copy"), SL_OK);
+    const struct sl_home_at copy = at(&w, "copy");
+    CHECK_EQ(sl_vault_open(sl, &copy, &open, NULL), SL_OK);
+    CHECK_EQ(open.vault->keeper_count, 4);
+    CHECK_EQ(make_kit(&w), SL_E_RETRY);
+    const char *shown = strstr(w.heard, "added keeper 'barn'");
+    CHECK(shown != NULL && strstr(shown + 1, "added keeper 'barn'") == NULL);
+    say_moved(&w, sl, &(struct sl_keeper_info){ .id = attic, .shard = 200, .alias = "attic" },
+              "dav://127.0.0.1:1/attic");
+    CHECK_EQ(make_kit(&w), SL_E_RETRY);
+    CHECK(strstr(w.heard, "the administrator says that keeper 'attic' has moved") != NULL);
+    CHECK(access(world_path(&w, "cam.kit"), F_OK) != 0);
+    CHECK_EQ(make_kit(&w), SL_OK);
     sl_end(sl);
     world_end(&w);
 }
@@ -340,7 +382,8 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(keeper__that_was_added_is_taken_up_and_kept),
         CASE(right__is_taken_up_for_a_keeper_that_has_one),
-        CASE(keeper__that_moved_is_shown_and_then_taken_up),
+        CASE(keeper__that_moved_is_shown_and_taken_up),
+        CASE(new_server__is_shown_before_a_kit_or_a_copy_gets_it),
         CASE(keeper__moves_to_no_place_of_another),
         CASE(keeper__keeps_its_address_until_the_new_one_has_answered),
         CASE(raids__take_a_server_by_all_its_names),

@@ -48,8 +48,7 @@ adds_and_moves_a_keeper() {
     mkdir "keepers/new$n" && as "$admin" keeper add "new$n=$work/keepers/new$n,device=n$n" &&
         as "$admin" keeper fill "new$n" && mv "keepers/new$n" "keepers/moved$n" &&
         as "$admin" keeper move "new$n" "$work/keepers/moved$n" && as "$admin" keeper test k1 &&
-        # A home shows a new address first, and calls it from its next command on.
-        as "cutter$n" ls && as "cutter$n" ls && as "cutter$n" ls &&
+        as "cutter$n" ls &&
         says "moved$n" as "cutter$n" keeper list
 }
 restores_from_that_keeper_alone() {

@@ -79,8 +79,8 @@ mkdir keepers/6
 that "the_maker__adds_a_keeper" as maker keeper add "k6=$work/keepers/6,device=d6"
 mv keepers/6 six
 that "a_new_address__is_shown" says "the administrator added keeper 'k6': $work/keepers/6" as ed ls
-that "it__is_not_called_by_that_command" sh -c '! grep -q "k6.*unreachable" .heard'
-that "it__is_called_by_the_next" says "k6" as ed status
+that "a_folder__does_not_wait_for_the_next_command" sh -c '! grep -q "next command" .heard'
+that "it__is_known_to_the_next" says "k6" as ed status
 mv six keepers/6
 shown_again() { as ed ls 2>&1 | grep -q "added keeper"; }
 that "it__is_shown_once" is "$(shown_again && echo again)" ""

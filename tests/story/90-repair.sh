@@ -76,9 +76,7 @@ exits 4 another_home__adds_a_keeper_but_cannot_copy_the_lost_roll \
     "$SAFELIGHT" --home copy keeper add "k4=$work/keepers/4,device=d4"
 that the_replaced_keeper__is_marked_lost abroad keeper lost k2
 cp -a abroad twin
-that status__does_not_ask_for_the_keeper_that_it_just_met says '"level":"weak","next":"repair"' \
+that status__uses_the_keeper_that_it_just_met says '"level":"good"' \
     "$SAFELIGHT" --home twin --json status
-that repair__only_learns_of_the_new_keeper ends_with 7 "health: weak"
-that "  and_does_not_ask_for_another" grep -q "Next: safelight .* repair$" .out
-that repair__then_uses_it ends_with 0 "health: good"
+that repair__uses_it_at_once ends_with 0 "health: good"
 the_end

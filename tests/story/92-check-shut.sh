@@ -50,8 +50,8 @@ print([k["name"] for k in kit["keepers"] if not k["known"]])' "$1")" "$2"
 that "kit_list__names_the_keeper_that_a_kit_passes_by" knows cam "['k6']"
 that "kit_list__says_so_to_people" \
     says "does not know the keepers added later: k6" as maker kit list
-that "check__of_the_editor_shows_its_place_before_it_is_called" \
-    fails 0 "the next command will connect to it" as ed check
+that "check__of_the_editor_shows_its_place" \
+    fails 0 "the administrator added keeper 'k6'" as ed check
 that "check__of_the_editor_knows_it" fails 0 "loss of any 2 of the 5 verified keepers" as ed check
 that "kit__that_is_made_anew" as maker kit camera --out anew.kit --new-no-passphrase
 that "kit_list__says_that_the_new_one_knows_it" knows anew "[]"
@@ -65,9 +65,8 @@ that "keeper_move__says_so" fails 0 "keeper 'k5' has moved" as maker keeper move
 that "keeper_move__names_the_kits_to_make_anew" grep -qx "  anew" .heard
 that "kit_list__says_where_a_kit_looks" \
     says "has old addresses for keepers that moved later: k5" as maker kit list
-that "ls__of_the_editor_shows_the_new_address" \
-    fails 0 "the administrator says that keeper 'k5' has moved: $work/moved/5" as ed ls
-that "ls__of_the_editor_takes_it_up" fails 0 "keeper 'k5' answers at its new address" as ed ls
+that "ls__of_the_editor_shows_the_new_address_and_takes_it_up" \
+    fails 0 "keeper 'k5' answers at its new address: $work/moved/5" as ed ls
 that "keeper_list__of_the_editor_has_it" says "$work/moved/5" as ed keeper list
 rm -rf keepers/1 keepers/2 keepers/3
 id=$(asks ed camera "after a raid")

@@ -96,6 +96,7 @@ foreach story, suites : {
   '90-repair': ['main'],
   '91-keeper-add': ['main'],
   '91-disks': ['long'],
+  '91-any-keeper': ['long'],
   '91-plugged-in': ['root'],
   '97-once-as-root': ['root'],
   '92-check-shut': ['long'],

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "context/credentials.h"
+#include "context/follow_keepers.h"
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
@@ -23,6 +24,7 @@ struct choice { /* the keepers of the vault from the next command on */
     struct sl_keeper_claim *at[SL_KEEPERS_MAX];
     size_t count;
     size_t left_out, named;
+    bool quiet;
 };
 
 /* ---- choosing ---- */
@@ -110,7 +112,7 @@ static void drop(struct sl *sl, struct choice *c, uint32_t places)
     for (size_t i = 0; i < c->count; i++)
         if ((places >> i & 1) == 0)
             c->at[count++] = c->at[i];
-        else
+        else if (!c->quiet)
             sl_tell(sl, SL_SAY_WARNING,
                     _("this key folder can use only a limited number of keepers, and replaces "
                       "keeper '%s' with another: %s\n"
@@ -119,21 +121,26 @@ static void drop(struct sl *sl, struct choice *c, uint32_t places)
     c->count = count;
 }
 
-/* A name is only this home's label: no footage is out of reach because of one. */
-static void rename_if_taken(const struct choice *c, struct sl_keeper_claim *k)
+void sl_keeper_name_by_id(struct sl_keeper_info *k)
 {
     char id[SL_FOLDER_TEXT];
 
-    sl_id_text(&k->info.id, id);
+    sl_id_text(&k->id, id);
+    (void)snprintf(k->alias, sizeof k->alias, "keeper-%.12s", id);
+}
+
+/* A name is only this home's label: no footage is out of reach because of one. */
+static void rename_if_taken(const struct choice *c, struct sl_keeper_claim *k)
+{
     for (size_t i = 0; i < c->count && (k->use.proved_footage || k->has_entries); i++)
         if (strcmp(c->at[i]->info.alias, k->info.alias) == 0 && !gives_way(c->at[i], k))
-            (void)snprintf(k->info.alias, sizeof k->info.alias, "keeper-%.12s", id);
+            sl_keeper_name_by_id(&k->info);
 }
 
 static void leave_out(struct sl *sl, struct choice *c, const struct sl_keeper_claim *k)
 {
     c->left_out++;
-    if (!k->use.proved_footage && c->named >= NAMED_MAX)
+    if (c->quiet || (!k->use.proved_footage && c->named >= NAMED_MAX))
         return;
     c->named++;
     sl_tell(sl, SL_SAY_WARNING,
@@ -196,6 +203,16 @@ static struct choice choice_of_own(struct sl_keeper_claims *claims)
     return c;
 }
 
+static struct choice choose(struct sl *sl, struct sl_keeper_claims *claims, bool quiet)
+{
+    struct choice c = choice_of_own(claims);
+
+    c.quiet = quiet;
+    for (size_t i = 0; i < claims->added_count; i++)
+        offer(sl, &c, &claims->added[i]);
+    return c;
+}
+
 /* ---- saving ---- */
 
 static sl_rc take_access(struct sl *sl, struct sl_journal *j, const struct sl_keeper_claim *k,
@@ -249,31 +266,72 @@ static sl_rc vault_of(struct sl *sl, struct sl_journal *j, const struct sl_keepe
     return SL_OK;
 }
 
-/* Kept for the next command, and not called by this one: whoever holds the maker's key could have
- * every home call an address of their choice, and who is called home must see it first. */
-static void save(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                 const struct sl_keeper_claims *claims, const struct choice *c)
+bool sl_added_keeper_is_deferred(const struct sl_vault_open *o, const struct sl_id *id)
+{
+    for (size_t i = 0; i < o->deferred_count; i++)
+        if (sl_id_same(&o->deferred[i], id))
+            return true;
+    return false;
+}
+
+static bool is_new(const struct sl_vault_open *o, const struct sl_keeper_claim *k)
+{
+    return k->entry != NULL && !sl_added_keeper_is_deferred(o, &k->info.id);
+}
+
+/* DEED-26. A keeper that replaces another waits too, because the command may hold indices. */
+static bool is_usable_now(const struct sl_vault *v, const struct sl_keeper_info *k)
+{
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (excludes(&v->keepers[i], k))
+            return false;
+    return !sl_keeper_is_dialled(k->url) && v->keeper_count < SL_KEEPERS_MAX;
+}
+
+static void defer(struct sl *sl, struct sl_vault_open *o, const struct sl_keeper_info *k)
+{
+    sl_tell(sl, SL_SAY_WARNING,
+            _("the administrator added keeper '%s': %s\n"
+              "  the next command will connect to it; if you did not expect this, speak "
+              "with the administrator first"),
+            k->alias, sl_show(k->url).text);
+    if (o->deferred_count < SL_KEEPERS_MAX)
+        o->deferred[o->deferred_count++] = k->id;
+    o->met_keepers = true;
+}
+
+/* Saves all chosen keepers, and appends those that this command may use to the open vault. Each
+ * address is shown before it is saved. */
+static sl_rc adopt(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+                   const struct sl_keeper_claims *claims, const struct choice *c,
+                   struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *next = NULL;
+    struct sl_vault *v = o->vault;
     struct sl_err why = { 0 };
 
-    for (size_t i = 0; i < c->count; i++)
-        if (c->at[i]->entry != NULL)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("the administrator added keeper '%s': %s\n"
-                      "  the next command will connect to it; if you did not expect this, speak "
-                      "with the administrator first"),
-                    c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
-    sl_rc rc = vault_of(sl, j, claims, c, &next, &why);
-    if (rc == SL_OK) {
-        swap_keepers(o->vault, next);
-        rc = sl_home_save(o->home, o->vault, o->words, &why);
-        swap_keepers(o->vault, next);
+    SL_TRY(vault_of(sl, j, claims, c, &next, err));
+    for (size_t i = 0; i < c->count; i++) {
+        const struct sl_keeper_info *k = &next->keepers[i];
+        if (!is_new(o, c->at[i]))
+            continue;
+        if (!is_usable_now(v, k)) {
+            defer(sl, o, k);
+            continue;
+        }
+        sl_tell(sl, SL_SAY_WARNING, _("the administrator added keeper '%s': %s"), k->alias,
+                sl_show(k->url).text);
+        if (next->access[i] != NULL)
+            SL_TRY(sl_secret_copy(sl_secret_expose(next->access[i]), &v->access[v->keeper_count],
+                                  err));
+        v->keepers[v->keeper_count++] = *k;
     }
-    if (rc != SL_OK)
+    swap_keepers(v, next);
+    if (sl_home_save(o->home, v, o->words, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING, _("cannot save the added keepers in this key folder: %s"),
                 why.text);
-    o->met_keepers = true;
+    swap_keepers(v, next);
+    return SL_OK;
 }
 
 /* ---- the whole ---- */
@@ -283,17 +341,20 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
 {
     SL_AUTO_FREE(keeper_claims) *claims = NULL;
 
-    if (o->met_keepers)
-        return SL_OK;
     SL_TRY(sl_keeper_claims_read(sl, j, &claims, err));
     pass_over_known(j, claims);
     if (has_conflict(claims) && sl_journal_is_mail(j))
         return SL_OK; /* only the rolls show which of the keepers is in use */
     if (has_conflict(claims))
         SL_TRY(sl_keeper_claims_rank(sl, o, j, patience, claims, err));
-    struct choice c = choice_of_own(claims);
-    for (size_t i = 0; i < claims->added_count; i++)
-        offer(sl, &c, &claims->added[i]);
+    struct choice c = choose(sl, claims, true);
+    bool any_new = false;
+    for (size_t i = 0; i < c.count; i++)
+        any_new |= is_new(o, c.at[i]);
+    if (!any_new && c.left_out == o->left_out)
+        return SL_OK;
+    c = choose(sl, claims, false);
+    o->left_out = c.left_out;
     if (c.left_out > 0)
         sl_tell(
             sl, SL_SAY_WARNING,
@@ -304,9 +365,7 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
                c.left_out),
             c.left_out);
     qsort(c.at, c.count, sizeof(void *), by_place);
-    if (c.count > 0 && c.at[c.count - 1]->entry != NULL)
-        save(sl, o, j, claims, &c);
-    return SL_OK;
+    return any_new ? adopt(sl, o, j, claims, &c, err) : SL_OK;
 }
 
 sl_rc sl_added_keepers_make_room(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
@@ -323,11 +382,8 @@ sl_rc sl_added_keepers_make_room(struct sl *sl, struct sl_vault_open *o, struct 
     drop(sl, &c, weakest(&c, &new_one));
     SL_TRY(vault_of(sl, j, claims, &c, &next, err));
     swap_keepers(o->vault, next);
-    struct sl_way way; /* who was away is remembered by place */
-    sl_way_begin(&way, sl_os_of(sl), o->vault, SL_PATIENCE_ANSWER);
     for (size_t place = 0; place < SL_KEEPERS_MAX; place++)
-        sl_way_heard(&way, place, SL_OK, NULL);
-    sl_way_clear(&way);
+        sl_keepers_try_again(sl, o->vault, place);
     sl_lost_load(o->home, o->vault);
     return SL_OK;
 }

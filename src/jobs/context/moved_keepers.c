@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/follow_keepers.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
 #include "transfer/timeouts.h"
@@ -88,6 +89,22 @@ sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
     return rc;
 }
 
+bool sl_keeper_answers(struct sl *sl, const struct sl_vault *v, size_t place)
+{
+    struct sl_keeper *k = NULL;
+    struct sl_err why = { 0 };
+    struct sl_way way;
+    bool any = false;
+
+    sl_way_begin(&way, sl_os_of(sl), v, SL_PATIENCE_ANSWER);
+    if (sl_way_reach(&way, place, &k, NULL) == SL_OK)
+        sl_way_heard(&way, place, sl_keeper_list(k, SL_OBJECT_SLIP, find_one, &any, NULL, &why),
+                     &why);
+    sl_keeper_free(k);
+    sl_way_clear(&way);
+    return any;
+}
+
 sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, struct sl_err *err)
 {
     const struct sl_keeper_info *k = &v->keepers[place];
@@ -120,9 +137,11 @@ sl_rc sl_moved_keep(struct sl_vault_open *o, size_t place, struct sl_err *err)
     SL_AUTO_FREE(vault) *now = NULL;
 
     SL_TRY(sl_home_load_with(o->home, o->vault->alias, o->words, &now, err));
-    for (size_t i = 0; i < now->keeper_count; i++)
-        if (sl_id_same(&now->keepers[i].id, &to->id))
-            set_place(&now->keepers[i], to);
+    const size_t saved = sl_keepers_index(now, &to->id);
+    if (saved == now->keeper_count)
+        return sl_fail(err, SL_E_SYSTEM, _("keeper '%s' could not be saved in this key folder"),
+                       to->alias);
+    set_place(&now->keepers[saved], to);
     return sl_home_save(o->home, now, o->words, err);
 }
 
@@ -144,8 +163,8 @@ static bool was_shown(const struct sl_vault_open *o, const char *name,
            memcmp(sl_secret_expose(hash).at, said->says->hash, sizeof said->says->hash) == 0;
 }
 
-/* Not called by this command: whoever holds the maker's key could have every home call an address
- * of their choice, and who is called home must see it first. */
+/* A server is not called by this command: whoever holds the maker's key could have every home call
+ * an address of their choice, and who is called home must see it first. */
 static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
                  const struct sl_keeper_info *to, const struct sl_journal_entry *said, bool stays)
 {
@@ -178,10 +197,10 @@ static bool take(struct sl *sl, struct sl_vault_open *o, size_t place,
     struct sl_err why = { 0 };
 
     set_place(k, to);
-    sl_rc rc = sl_moved_answers(sl, o->vault, place, &k->id, &why); /* DEED-22 */
-    if (rc == SL_OK)
-        rc = sl_moved_keep(o, place, &why);
-    if (rc == SL_OK) {
+    if (sl_moved_answers(sl, o->vault, place, &k->id, &why) == SL_OK) { /* DEED-22 */
+        if (sl_moved_keep(o, place, &why) != SL_OK)
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("cannot record a keeper's new address in this key folder: %s"), why.text);
         sl_tell(sl, SL_SAY_INFO, _("keeper '%s' answers at its new address: %s"), k->alias,
                 sl_show(k->url).text);
         return true;
@@ -193,7 +212,8 @@ static bool take(struct sl *sl, struct sl_vault_open *o, size_t place,
     return false;
 }
 
-void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken)
+void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool servers,
+                   bool *taken)
 {
     for (size_t i = 0; i < o->vault->keeper_count; i++) {
         const struct sl_keeper_info *k = &o->vault->keepers[i];
@@ -203,12 +223,28 @@ void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         if ((o->tried >> i & 1) != 0 || said == NULL ||
             (strcmp(to.url, k->url) == 0 && strcmp(to.labels, k->labels) == 0))
             continue;
-        o->tried |= 1u << i;
+        const bool server = sl_keeper_is_dialled(to.url);
+        if (server && !servers)
+            continue;
         memcpy(to.alias, k->alias, sizeof to.alias);
         name_shown(&k->id, name);
-        if (!was_shown(o, name, said))
+        const bool shown = was_shown(o, name, said);
+        const bool moved = (shown || !server) && j->keepers[i].away && take(sl, o, i, &to);
+        if (!moved && !shown)
             show(sl, o, name, &to, said, strcmp(to.url, k->url) == 0);
-        else if (j->keepers[i].away && take(sl, o, i, &to)) /* a word alone takes no way in */
-            *taken = true;
+        o->met_move |= server && !shown && j->keepers[i].away && was_shown(o, name, said);
+        if (moved || server) /* a keeper that is found later may know a folder's newer address */
+            o->tried |= 1u << i;
+        *taken |= moved;
     }
+}
+
+void sl_moved_assume(struct sl_vault *v, struct sl_journal *j)
+{
+    struct sl_keeper_info to;
+
+    for (size_t i = 0; j != NULL && i < j->keeper_count; i++)
+        if (j->keepers[i].away && !sl_keeper_is_dialled(v->keepers[i].url) &&
+            sl_moved_last(j, &v->keepers[i].id, &to) != NULL && !sl_keeper_is_dialled(to.url))
+            set_place(&v->keepers[i], &to);
 }

@@ -20,6 +20,9 @@ const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct 
 sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
                        const struct sl_id *whose, struct sl_err *err);
 
+/* Whether keeper `place` lists an entry, wherever its disk is mounted. */
+bool sl_keeper_answers(struct sl *sl, const struct sl_vault *v, size_t place);
+
 /* Returns SL_E_USAGE if another keeper is also at the address of keeper `place`. They would count
  * as two, but be lost together. */
 sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, struct sl_err *err);
@@ -28,8 +31,13 @@ sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, stru
  * changed the home since it was read. */
 sl_rc sl_moved_keep(struct sl_vault_open *o, size_t place, struct sl_err *err);
 
-/* Reports keepers that the administrator says have moved. If an earlier command already reported
- * the move and the keeper is unreachable at its old address, the new address is tried. If the
- * keeper answers there, the address is adopted and saved in the home, and *taken is set; this
- * affects only handles opened afterwards. */
-void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken);
+/* Tries the new address of each moved keeper that is unreachable at its old one, or reports the
+ * move. A server is tried only if an earlier command reported it, and is ignored without `servers`.
+ * If the keeper answers there, the address is adopted and saved in the home, and *taken is set;
+ * this affects only handles opened afterwards. */
+void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool servers,
+                   bool *taken);
+
+/* A kit cannot follow a move later. So before one is made, this gives each unreachable folder
+ * keeper its latest recorded path. Do not save the vault afterwards (DEED-22). `j` may be NULL. */
+void sl_moved_assume(struct sl_vault *v, struct sl_journal *j);

@@ -9,15 +9,15 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/added_keepers.h"
 #include "context/append_rights.h"
 #include "context/credentials.h"
 #include "context/duplicate_names.h"
 #include "context/files.h"
+#include "context/follow_keepers.h"
 #include "context/forward_entries.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
-#include "context/moved_keepers.h"
+#include "context/named_folder.h"
 #include "context/role_changes.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
@@ -352,16 +352,35 @@ struct loading {
     enum sl_patience patience;
 };
 
+static sl_rc ask_keepers(struct sl_vault_open *o, struct loading how, struct sl_journal **ret,
+                         struct sl_err *err)
+{
+    return o->people && !how.thorough
+               ? sl_journal_load_people(o->home, o->vault, how.patience, &o->voice, ret, err)
+               : sl_journal_load_at(o->home, o->vault, how.thorough, how.patience, &o->voice, ret,
+                                    err);
+}
+
 static sl_rc load_journal(struct sl *sl, struct sl_vault_open *o, struct loading how,
                           struct sl_journal **ret, struct sl_err *err)
 {
-    const sl_rc rc =
-        o->people && !how.thorough
-            ? sl_journal_load_people(o->home, o->vault, how.patience, &o->voice, ret, err)
-            : sl_journal_load_at(o->home, o->vault, how.thorough, how.patience, &o->voice, ret,
-                                 err);
+    const size_t known = o->vault->keeper_count;
 
-    return rc == SL_E_RETRY && how.or_mail ? sl_mail_fall_back(sl, o, ret, err) : rc;
+    const sl_rc rc = ask_keepers(o, how, ret, err);
+    if (rc != SL_E_RETRY || how.patience == SL_PATIENCE_GLANCE)
+        return rc;
+    SL_TRY(sl_named_folder_search(sl, o, err));
+    if (o->vault->keeper_count > known)
+        return ask_keepers(o, how, ret, err);
+    if (how.or_mail)
+        return sl_mail_fall_back(sl, o, ret, err);
+    if (err == NULL)
+        return rc;
+    const struct sl_err why = *err;
+    return SL_FAIL_AS(why.kind, err, rc,
+                      _("%s\n"
+                        "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
+                      why.text);
 }
 
 static sl_rc load_and_apply(struct sl *sl, struct sl_vault_open *o, struct loading how,
@@ -371,15 +390,16 @@ static sl_rc load_and_apply(struct sl *sl, struct sl_vault_open *o, struct loadi
     const enum sl_patience patience = how.patience;
     bool taken = false;
 
-    SL_TRY(load_journal(sl, o, how, &j, err));
+    for (bool changed = true; changed;) {
+        sl_journal_free(SL_TAKE(j));
+        SL_TRY(load_journal(sl, o, how, &j, err));
+        SL_TRY(sl_keepers_follow(sl, o, j, patience, &changed, err));
+    }
     sl_namesakes_tell(sl, j);
     SL_TRY(take_grants(sl, o, j, &taken, err));
     SL_TRY(sl_later_take_granted(sl, o, j, &taken, err));
     SL_TRY(sl_rights_take(sl, o, j, &taken, err));
-    SL_TRY(sl_added_keepers_take(sl, o, j, patience, err));
     sl_office_take(sl, o, j);
-    if (patience != SL_PATIENCE_GLANCE)
-        sl_moved_take(sl, o, j, &taken);
     if (taken) { /* parts closed a moment ago can be read now; or keepers take what we say */
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal(sl, o, how, &j, err));

@@ -24,9 +24,14 @@ struct sl_vault_open { /* an unlocked production in its home */
     bool people;      /* load only control entries: sl_journal_load_people() */
     uint64_t sent;    /* waiting entries that were sent while loading the journal */
     bool met_keepers; /* the home has just saved keepers that `vault` does not have */
+    bool met_move;    /* an unreachable keeper's new server was shown; the next command tries it */
     uint32_t tried;   /* bit i: this command has reported or tried keeper i's new address */
     char doubt[SL_VAULT_DOUBT]; /* warning about the locker that an offload writes to */
     struct sl_journal *journal; /* as loaded for that offload; reused for its first card */
+    /* For added_keepers.c, which reports each fact once in a command: the keepers that
+     * `met_keepers` refers to, and the number of keepers that were left out. */
+    struct sl_id deferred[SL_KEEPERS_MAX];
+    size_t deferred_count, left_out;
 };
 
 /* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or
@@ -46,7 +51,8 @@ sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role 
  * home. */
 sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err);
 
-/* Loads the journal of an open production. It first adopts new grants to this person, and compares
+/* Loads the journal of an open production. It first follows added and moved keepers, which may
+ * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
  * the journal with the entries that this home saw before. The caller owns *ret. */
 sl_rc sl_vault_journal(struct sl *sl, struct sl_vault_open *o, bool thorough,
                        struct sl_journal **ret, struct sl_err *err);

@@ -82,7 +82,7 @@ sl_rc sl_copies_paper(struct sl_home *h, const struct sl_age_identity *person, s
  * still advises one. */
 sl_rc sl_copies_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
-    if (!sl_copies_key_in_memory(h, v))
+    if (!sl_vault_holds_lockers(v))
         return SL_OK;
     SL_TRY(note_done(h, v, "way back", err));
     return note_done(h, v, "paper", err);

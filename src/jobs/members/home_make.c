@@ -10,6 +10,8 @@
 #include "base/message.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/follow_keepers.h"
+#include "context/moved_keepers.h"
 #include "context/production.h"
 #include "context/recipients.h"
 #include "home/later_lockers.h"
@@ -29,6 +31,7 @@ static sl_rc fill_on_set(struct sl *sl, const struct sl_home_make *job, struct s
     SL_TRY(sl_production_read(sl, from, SL_READ_GLANCE, &state, err));
     from->journal = SL_TAKE(state.journal);
     SL_TRY(sl_locker_targets(sl, &state, job->lockers, job->locker_count, &lockers, err));
+    sl_moved_assume(from->vault, from->journal);
     SL_TRY(
         sl_people_on_set(from->vault, from->vault->alias, lockers.names, lockers.count, to, err));
     SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
@@ -85,8 +88,10 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         SL_TRY(fill_on_set(sl, job, &open, to, err));
         sl_access_warn(sl, to);
     } else {
+        SL_TRY(sl_keepers_update(sl, &open, SL_PATIENCE_GLANCE, err));
         SL_TRY(sl_copies_draw(open.vault, &to, err));
     }
+    SL_TRY(sl_keepers_must_be_complete(&open, err));
     SL_TRY(sl_home_open(sl_os_of(sl), job->out, true, &home, err));
     SL_TRY(sl_home_must_be_new(home, err));
     SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,

@@ -40,6 +40,13 @@ static bool is_taken_back(const struct sl_journal *j, const uint8_t key[SL_SIGN_
     return role != SL_ROLE_TRUSTEE && sl_journal_revoked(j, key);
 }
 
+bool sl_inviter_is_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    char alias[SL_ALIAS_MAX + 1];
+
+    return is_taken_back(j, key, sl_journal_role_of(j, key, alias));
+}
+
 static void look_at_people(struct vouching *w, const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];

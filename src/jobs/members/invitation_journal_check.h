@@ -37,3 +37,5 @@ sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err);
  * is accepted even if the administrator has been replaced. */
 sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
                               const struct sl_vouched *vouched, struct sl_err *err);
+/* Whether the journal shows that this key may no longer invite. */
+bool sl_inviter_is_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

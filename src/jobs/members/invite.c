@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/follow_keepers.h"
 #include "context/later_lockers.h"
 #include "context/quorum.h"
 #include "context/recipients.h"
@@ -472,6 +473,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     /* Who is invited, as both sides compare it. */
     SL_TRY(sl_production_read(sl, &i.open, SL_READ_KEEPERS, &state, err));
     i.journal = SL_TAKE(state.journal);
+    SL_TRY(sl_keepers_must_be_complete(&i.open, err));
     if (job->me) {
         sl_rc rc = written ? sl_begun_end(b, err) : invite_me(&i, err);
         tell_words(&i);

@@ -12,6 +12,8 @@
 #include "context/duplicate_names.h"
 #include "context/entry_writer.h"
 #include "context/files.h"
+#include "context/follow_keepers.h"
+#include "context/moved_keepers.h"
 #include "context/quorum.h"
 #include "context/recipients.h"
 #include "format/control_bodies.h"
@@ -313,6 +315,8 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
     SL_TRY(sl_begun_found(b, job->out, &written, none, err));
 
     /* What it holds: its lockers, and keys of its own. */
+    SL_TRY(sl_keepers_must_be_complete(&m.open, err));
+    sl_moved_assume(m.open.vault, m.journal);
     SL_TRY(sl_vault_new(&m.kit, err));
     SL_TRY(sl_people_on_set(m.open.vault, KIT_ALIAS, m.lockers.names, m.lockers.count, m.kit, err));
     SL_TRY(fill_keys(b->keys, m.kit, err));

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/follow_keepers.h"
 #include "crypto/verification_code.h"
 #include "format/contact.h"
 #include "format/field_writer.h"
@@ -142,6 +143,7 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     if (open.vault->role == SL_ROLE_TRUSTEE)
         sl_words_warn_trustee(sl);
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(sl_keepers_must_be_complete(&open, err));
     SL_TRY(next_keys(j, open.vault, &keys, &ret->number, err));
     SL_TRY(sl_invited_founding(j, &slip, &founding, err));
     SL_TRY(sl_own_invitation(&open, founding, &own, err));

@@ -23,6 +23,8 @@ sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
 
 struct sl_found_back {       /* found in one keeper's folder; the receiver frees `plain` */
     struct sl_secret *plain; /* an invitation */
+    uint8_t production[SL_PRODUCTION_BYTES];
+    unsigned number; /* a later record has a higher one */
     struct sl_id keeper;
     char root[SL_KEEPER_URL_MAX + 1]; /* the location of that folder */
 };

@@ -75,6 +75,8 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
         return sl_fail(err, SL_E_REFUSED,
                        _("the record for recovering keys at this keeper was made by somebody else, "
                          "so it cannot restore your key folder"));
+    memcpy(l->found.production, production, sizeof production);
+    l->found.number = (unsigned)(keys - l->keys);
     return SL_OK;
 }
 

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Brings a vault's keepers up to date with the journal (DEED-26). Added and moved folders are used
+ * at once. A server's address is only shown and saved: a thief with the administrator's key must
+ * not make every home connect to a server before a person has seen its address.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Applies the KEEPER and MOVED entries of `j`. Keepers are only appended, so indices remain valid.
+ * If *changed is true, free `j`, load the journal again and repeat: a new keeper may name
+ * others. */
+sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+                        enum sl_patience patience, bool *changed, struct sl_err *err);
+
+/* Does this for a command that needs nothing else from the journal. It succeeds without a change
+ * if the home cannot read the journal, or no keeper is reachable. */
+sl_rc sl_keepers_update(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
+                        struct sl_err *err);
+
+/* Works like sl_vault_find_keeper(), but looks for an unknown name in the journal too. */
+sl_rc sl_keepers_find(struct sl *sl, struct sl_vault_open *o, const char *name, size_t *ret,
+                      struct sl_err *err);
+
+/* Returns SL_E_RETRY if the journal has named a keeper that the vault gets only in the next
+ * command. Call it before the vault's keepers are copied into a kit, an invitation or a home. */
+sl_rc sl_keepers_must_be_complete(const struct sl_vault_open *o, struct sl_err *err);
+
+/* Returns the index of the keeper with this id, or v->keeper_count. */
+size_t sl_keepers_index(const struct sl_vault *v, const struct sl_id *id);
+
+/* Forgets that keeper `place` was unreachable in this command, after its address has changed. */
+void sl_keepers_try_again(struct sl *sl, const struct sl_vault *v, size_t place);

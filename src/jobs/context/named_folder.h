@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A folder that the user names as a keeper's. It is recognised by its content, even if the home has
+ * never heard of that keeper, and its journal leads to the other keepers (DEED-27).
+ */
+#pragma once
+
+#include "context/production.h"
+
+struct sl_named_folder {
+    char root[SL_KEEPER_URL_MAX + 1]; /* the absolute path that contains the keepers' folders */
+    struct sl_id ids[SL_KEEPERS_MAX]; /* of this production's keepers in it */
+    size_t count;
+    size_t others;         /* keepers' folders that are empty, forged, or of another production */
+    struct sl_err trouble; /* why one of those could not be read, or zero */
+};
+
+/* Examines `path`, which is one keeper's folder or contains such folders. */
+sl_rc sl_named_folder_read(struct sl *sl, const struct sl_vault *v, const char *path,
+                           struct sl_named_folder *ret, struct sl_err *err);
+
+/* Makes the home use keeper `id` in `root`, and saves that. Without `insist`, a keeper that answers
+ * at its known address keeps it. An unknown keeper is taken from the journal, with any others that
+ * the journal names. SL_E_MISSING: no trusted entry adds it. SL_E_RETRY: it is a new server. */
+sl_rc sl_named_folder_use(struct sl *sl, struct sl_vault_open *o, const char *root,
+                          const struct sl_id *id, bool insist, struct sl_err *err);
+/* Does this for each keeper in the folder, without `insist`. Unusable ones get a warning. */
+sl_rc sl_named_folder_use_all(struct sl *sl, struct sl_vault_open *o,
+                              const struct sl_named_folder *f, struct sl_err *err);
+
+/* For a home that reaches none of its keepers: looks for keepers that it has never heard of, at the
+ * paths of its own and on the connected disks, and uses them. */
+sl_rc sl_named_folder_search(struct sl *sl, struct sl_vault_open *o, struct sl_err *err);
+
+/* Lends a slot of the vault to keeper `id` in `root`, so that a journal can be loaded from there.
+ * Do not save the vault, or write to its keepers, before the slot is returned. */
+struct sl_lent_slot {
+    size_t place, keeper_count;
+    struct sl_keeper_info was;
+};
+void sl_slot_lend(struct sl *sl, struct sl_vault *v, const char *root, const struct sl_id *id,
+                  struct sl_lent_slot *ret);
+void sl_slot_return(struct sl *sl, struct sl_vault *v, const struct sl_lent_slot *slot);

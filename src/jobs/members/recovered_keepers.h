@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A recovery record names the keepers of the day on which it was written. The folder in which it
+ * was found may be a later keeper, or a copy, and may be the only one that is left.
+ */
+#pragma once
+
+#include "members/invitation_journal_check.h"
+#include "members/recovery_record.h"
+
+/* Works like sl_vouched_look(), and also reads the folder in which the record was found. */
+sl_rc sl_recovered_look(struct sl *sl, const struct sl_found_back *found,
+                        const struct sl_invitation *in, const struct sl_founding *founding,
+                        struct sl_vault *v, struct sl_vouched *ret, struct sl_err *err);
+
+/* Makes the stored home use the keepers in that place, and loads the journal, so that the home
+ * learns of all later keepers, lockers and revocations. */
+sl_rc sl_recovered_catch_up(struct sl *sl, struct sl_vault_open *o,
+                            const struct sl_found_back *found, struct sl_err *err);
