@@ -23,6 +23,7 @@
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/locker_keys.h"
+#include "journal/remembered.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
 #include "members/invitation_journal_check.h"
@@ -423,6 +424,7 @@ static sl_rc store(struct accepting *a, struct sl_vault_open *o, struct sl_accep
     if (a->share.number > 0)
         SL_TRY(keep_share(a, a->vault, err));
     SL_TRY(keep_grants(a, o, ret, err));
+    SL_TRY(sl_remember_bundle(a->home, a->vault, a->in.bundle, err));
     if (a->found != NULL)
         SL_TRY(sl_copies_restored(a->home, a->vault, err));
     SL_TRY(sl_home_store(a->home, a->vault, a->me.words, a->job->at.low_memory, err));
@@ -567,6 +569,7 @@ static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err
         SL_TRY(check_mail_again(a, &o, err));
         SL_TRY(merge_keepers(a, &o, err));
         SL_TRY(keep_grants(a, &o, ret, err));
+        SL_TRY(sl_remember_bundle(a->home, a->vault, a->in.bundle, err));
     } else {
         SL_TRY(store(a, &o, ret, err));
         if (a->found != NULL)

@@ -16,6 +16,7 @@
 #include "crypto/verification_code.h"
 #include "home/lost_keepers.h"
 #include "journal/mail.h"
+#include "journal/remembered.h"
 #include "journal/rollback_check.h"
 #include "members/identity.h"
 
@@ -135,6 +136,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &shown, err));
     SL_TRY(sl_mail_copy_add(&o, &file, j->missing, err));
+    sl_remember_journal(j, o.home, &o.voice);
     /* A keeper comes before the copy, so one that lacks these entries must be noticed. */
     return sl_journal_recall(j, o.home, &o.voice, err);
 }

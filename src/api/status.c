@@ -20,6 +20,7 @@
 #include "home/state.h"
 #include "journal/later_lockers.h"
 #include "journal/motions.h"
+#include "journal/remembered.h"
 #include "members/home_copies.h"
 #include "members/old_kits.h"
 #include "members/revoked_rolls.h"
@@ -322,7 +323,8 @@ static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
     s->unknown_entries = j->unknown_kinds;
     s->shut_parts = sl_vault_shut_parts(j);
     s->unbelieved = j->unbelieved;
-    s->missing_entries = j->missing;
+    if (__builtin_add_overflow(j->missing, sl_journal_unstored(j), &s->missing_entries))
+        s->missing_entries = UINT64_MAX;
     s->convicted = j->convicted;
     s->over_sessions = j->over_sessions;
     s->over_entries = j->over_entries;

@@ -47,7 +47,10 @@ static sl_rc note_author(const struct sl_journal *j, size_t session, struct want
                          struct sl_err *err)
 {
     const size_t named = sl_journal_named_by(j, session);
+    const size_t first = sl_journal_entry(j, session, 0);
 
+    if (first < j->entry_count && sl_entry_at(j, first).has_body) /* its bundle names the author */
+        return sl_table_add_number(&w->entries, first, err);
     return named < j->entry_count ? sl_table_add_number(&w->entries, named, err) : SL_OK;
 }
 

@@ -11,6 +11,7 @@
 #include "audit/entry_round.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/remembered.h"
 
 /* The check of a roll has just read every entry of these sessions. */
 static sl_rc mark_rolls(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
@@ -36,7 +37,7 @@ static sl_rc count_entry(struct care *c, void *who, const struct sl_entry_copies
     ret->entries++;
     if (copies->disputed)
         ret->disputed++;
-    else if (left == 0)
+    else if (left == 0 && !sl_journal_has_copy(c->in->journal, &copies->entry))
         ret->lost++;
     else if ((copies->damaged | copies->missing) != 0 && left <= c->in->vault->need)
         ret->weak++;

@@ -30,7 +30,7 @@ static unsigned count_copies(const struct sl_copies *c, uint32_t keepers)
 
 static bool suffice(const struct sl_copies *c, uint32_t keepers)
 {
-    return count_copies(c, keepers) >= (c->entry ? 1 : c->need);
+    return c->spare || count_copies(c, keepers) >= (c->entry ? 1 : c->need);
 }
 
 static int count_disks(const struct sl_health_keepers *k, const struct sl_copies *c,

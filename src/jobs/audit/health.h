@@ -26,6 +26,7 @@ struct sl_health_keepers {
 
 struct sl_copies { /* of one pack or entry */
     bool entry;    /* any one copy is enough to read it */
+    bool spare;    /* a bundle or the key folder has a copy of the entry */
     bool disputed;
     unsigned need;
     uint32_t eligible;             /* keepers that can have a copy */

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "audit/roll_coverage.h"
+#include "journal/remembered.h"
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 
@@ -191,6 +192,7 @@ static void count_session(struct count *c, size_t index)
         copies.damaged = e.wrong & ~e.held;
         if (damage)
             copies.damaged |= sl_findings_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY, item);
+        copies.spare = (e.held & ~copies.damaged) == 0 && sl_journal_has_copy(j, &e);
         copies.disputed = sl_findings_entry_disputed(j->findings, item);
         add(c, &copies, 1);
     }

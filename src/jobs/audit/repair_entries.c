@@ -7,6 +7,7 @@
 #include "audit/entry_round.h"
 #include "audit/health_survey.h"
 #include "audit/repair_run.h"
+#include "journal/remembered.h"
 
 struct sweep {
     struct repair *r;
@@ -63,7 +64,7 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
         r->ret->keepers[i].damaged_entries += (faulty & ~counted) >> i & 1;
     if (copies->disputed)
         r->ret->disputed_entries += trusted;
-    else if (copies->good == 0)
+    else if (copies->good == 0 && !sl_journal_has_copy(r->care.in->journal, &copies->entry))
         r->ret->lost_entries += trusted;
     else if (faulty != 0 && __builtin_popcount(copies->good) == 1 && copies->away != 0)
         r->ret->waiting_entries += trusted;
@@ -124,7 +125,7 @@ static void count_needed(struct repair *r, const struct sl_journal_entry *e)
         if (!sl_has_keeper(needed, i))
             continue;
         *(sl_has_keeper(e->held | e->wrong, i) ? &k->damaged_entries : &k->missing_entries) += 1;
-        if (r->dry_run && (e->held & ~needed) != 0)
+        if (r->dry_run && ((e->held & ~needed) != 0 || sl_journal_has_copy(r->care.in->journal, e)))
             k->copied_entries += sl_repair_writable(r) >> i & 1;
     }
 }

@@ -11,7 +11,9 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/bundle.h"
 #include "journal/mail.h"
+#include "journal/remembered.h"
 #include "transfer/put.h"
 #include "transfer/timeouts.h"
 
@@ -36,7 +38,10 @@ struct sl_scribe {
     size_t kept;      /* entries that are durable */
     uint32_t refused; /* seats where this person may not write: others carry it on */
     struct sl_err refusal;
-    bool by_mail; /* no keeper is reachable, and the entries go into a reply file */
+    bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
+    struct sl_entry_set written; /* remembered once a keeper has them */
+    struct sl_buf bundle;        /* of a testimony or a recovery record */
+    struct sl_view pieces;       /* of that bundle, still to be written */
 };
 
 void sl_scribe_free(struct sl_scribe *b)
@@ -48,12 +53,19 @@ void sl_scribe_free(struct sl_scribe *b)
     for (size_t i = b->kept; i < b->count; i++)
         free(b->said[i].slips);
     free(b->said);
+    sl_entry_set_clear(&b->written);
+    sl_buf_clear(&b->bundle);
     free(b);
 }
 
 void sl_scribe_session(const struct sl_scribe *b, uint8_t ret[SL_SIGN_PUBLIC_BYTES])
 {
     memcpy(ret, b->writing->session.session, SL_SIGN_PUBLIC_BYTES);
+}
+
+const struct sl_entry_set *sl_scribe_written(const struct sl_scribe *b)
+{
+    return &b->written;
 }
 
 /* For every member, and without a body besides. */
@@ -72,6 +84,20 @@ static sl_rc say_opened(struct sl_scribe *b, enum sl_role role, struct sl_err *e
 
     SL_TRY(sl_opened_write(&opened, &body, err));
     return say_care(b, SL_ENTRY_OPENED, &body, err);
+}
+
+/* BUNDLE-4 */
+static sl_rc open_with_bundle(struct sl_scribe *b, struct sl_err *err)
+{
+    const struct sl_vault *v = b->vault;
+    const struct sl_reporter voice = sl_vault_reporter(b->sl);
+    const struct sl_bundle_in from = { b->home, v, &voice, .lockers = v->lockers,
+                                       .locker_count = v->locker_count };
+
+    b->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
+    SL_TRY(sl_bundle_own(&from, &b->bundle, err));
+    b->pieces = sl_buf_view(&b->bundle);
+    return say_opened(b, v->role, err);
 }
 
 static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
@@ -121,7 +147,7 @@ sl_rc sl_scribe_open_named(struct sl *sl, struct sl_home *home, const struct sl_
     SL_AUTO_FREE(scribe) *b = NULL;
 
     SL_TRY(open_scribe(sl, home, v, j, names, &b, err));
-    SL_TRY(say_opened(b, v->role, err));
+    SL_TRY(open_with_bundle(b, err));
     *ret = SL_TAKE(b);
     return SL_OK;
 }
@@ -133,7 +159,7 @@ sl_rc sl_scribe_open_by_day(struct sl *sl, struct sl_home *home, const struct sl
 
     SL_TRY(open_scribe(sl, home, v, j, NULL, &b, err));
     b->writing->by_day = true;
-    SL_TRY(say_opened(b, v->role, err));
+    SL_TRY(open_with_bundle(b, err));
     *ret = SL_TAKE(b);
     return SL_OK;
 }
@@ -183,6 +209,8 @@ static sl_rc keep(struct sl_scribe *b, const struct sl_entry_in *in, struct sl_e
     SL_AUTO_CLEAR(entry_out) out = { 0 };
 
     SL_TRY(sl_writing_entry(b->writing, in, &out, err));
+    if (b->vault->care_identity != NULL)
+        SL_TRY(sl_remember_collect(b->vault, out.slips, &b->written, err));
     return sl_scribe_forward(b, &out, 0, err);
 }
 
@@ -200,6 +228,8 @@ sl_rc sl_scribe_say(struct sl_scribe *b, const struct sl_saying *s, struct sl_er
     SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_SLIP_BYTES), salted = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_entry_in in = { .kind = s->kind, .file_key = s->file_key };
 
+    if (s->kind == SL_ENTRY_OPENED)
+        (void)sl_bundle_attach(&b->pieces, &in);
     if (s->body.len > 0) {
         SL_TRY(sl_body_seal(s->body, s->to, s->to_count, &sealed, in.body_hash, err));
         in.sealed_body = sl_buf_view(&sealed);
@@ -232,6 +262,8 @@ sl_rc sl_scribe_close(struct sl_scribe *b, struct sl_err *err)
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_closed closed = { 0 };
 
+    for (struct sl_entry_in in = { .kind = SL_ENTRY_BUNDLE }; sl_bundle_attach(&b->pieces, &in);)
+        SL_TRY(keep(b, &in, err));
     SL_TRY(sl_closed_write(&closed, &body, err));
     SL_TRY(say_care(b, SL_ENTRY_CLOSED, &body, err));
     return keep_together(b, err);
@@ -286,10 +318,10 @@ void sl_scribe_tell_away(const struct sl *sl, const struct sl_vault *v, size_t p
             v->keepers[place].alias, why->text);
 }
 
-/* All side by side; folders at hand in their order, for none of them keeps anybody waiting. */
-static void send_all(struct sl_scribe *b)
+/* All side by side; folders at hand in their order, for none of them keeps anybody waiting. Returns whether one keeper took everything. */
+static bool send_all(struct sl_scribe *b)
 {
-    bool waits = false;
+    bool waits = false, stored = false;
     struct sl_asking_all all = { .hands = 1, .at_once = 1, .ask = send_to, .who = b };
     struct sl_answers answers;
 
@@ -303,6 +335,7 @@ static void send_all(struct sl_scribe *b)
     sl_way_each(&b->way, &all, &answers);
     for (size_t i = 0; i < b->vault->keeper_count; i++) {
         sl_rc rc = answers.rc[i];
+        stored |= rc == SL_OK && !sl_vault_lost(b->vault, i);
         if (rc == SL_OK || rc == SL_E_CANCELLED || sl_vault_lost(b->vault, i))
             continue;
         if (rc != SL_E_RETRY && b->vault->role != SL_ROLE_MAKER) {
@@ -315,6 +348,7 @@ static void send_all(struct sl_scribe *b)
     }
     if (waits)
         sl_spool_warn_memory(b->home, b->vault, b->way.voice);
+    return stored;
 }
 
 sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)
@@ -324,8 +358,8 @@ sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)
     SL_TRY(sl_spool_take(b->spool, err));
     sl_way_begin(&b->way, sl_os_of(b->sl), b->vault, SL_PATIENCE_ANSWER);
     b->way.voice = &voice;
-    if (!b->by_mail)
-        send_all(b);
+    if (!b->by_mail && send_all(b))
+        sl_remember_own(b->home, b->vault, &b->written, &voice);
     sl_way_clear(&b->way);
     struct sl_err why = { 0 };
     if (sl_spool_settle(b->spool, &why) != SL_OK) /* it waits as it lies */
@@ -393,7 +427,7 @@ sl_rc sl_scribe_once(struct sl *sl, struct sl_vault_open *o, const struct sl_jou
 }
 
 sl_rc sl_scribe_announce(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                         const struct sl_vault *machine, const char *alias, struct sl_err *err)
+                         struct sl_vault *machine, const char *alias, struct sl_err *err)
 {
     SL_AUTO_FREE(scribe) *b = NULL;
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
@@ -402,5 +436,7 @@ sl_rc sl_scribe_announce(struct sl *sl, struct sl_vault_open *o, const struct sl
     SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &b, err));
     SL_TRY(sl_scribe_say_author(b, key, SL_ROLE_CAPTURE, alias, err));
     SL_TRY(sl_scribe_close(b, err));
-    return sl_scribe_send(b, err);
+    SL_TRY(sl_scribe_send(b, err));
+    const struct sl_bundle_in from = { o->home, o->vault, &o->voice, .unsent = &b->written };
+    return sl_bundle_give(&from, machine, err);
 }

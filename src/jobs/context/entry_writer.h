@@ -12,6 +12,7 @@
 #include "journal/write.h"
 
 struct sl_scribe;
+struct sl_entry_set;
 
 /* Begins a session. If `j` is not NULL, every entry carries its heads. The first entry is OPENED,
  * except in the setup session. The caller frees *ret. */
@@ -23,11 +24,13 @@ sl_rc sl_scribe_open_named(struct sl *sl, struct sl_home *home, const struct sl_
                            const struct sl_journal *j, const struct sl_name_key *names,
                            struct sl_scribe **ret, struct sl_err *err);
 /* Does the same, but the entries claim only the day (TELL-5), because the hour of a testimony could
- * identify the witness. */
+ * identify the witness. The session stores the author's bundle (journal/bundle.h). */
 sl_rc sl_scribe_open_by_day(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
                             const struct sl_journal *j, struct sl_scribe **ret, struct sl_err *err);
 /* Copies the session's public key. */
 void sl_scribe_session(const struct sl_scribe *b, uint8_t ret[SL_SIGN_PUBLIC_BYTES]);
+/* Returns the entries written so far that a key folder remembers. */
+const struct sl_entry_set *sl_scribe_written(const struct sl_scribe *b);
 void sl_scribe_free(struct sl_scribe *b);
 SL_OWNED(scribe)
 
@@ -74,9 +77,9 @@ sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err);
 sl_rc sl_scribe_waits(const char *why, struct sl_err *err);
 
 /* Writes and sends a session that authorises a write-only machine. Call it before the machine gets
- * its keys, because nobody would trust a machine that was never authorised. */
+ * its keys, because nobody would trust a machine that was never authorised. It also gives the machine its bundle. */
 sl_rc sl_scribe_announce(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
-                         const struct sl_vault *machine, const char *alias, struct sl_err *err);
+                         struct sl_vault *machine, const char *alias, struct sl_err *err);
 
 /* Opens a session, adds these entries, closes and sends it, and returns the result of
  * sl_scribe_arrived(). */

@@ -47,6 +47,7 @@ int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32
 struct sl_later_proof {
     unsigned proved;  /* keepers that have the locker's entries */
     unsigned missing; /* keepers that lack them or did not answer, and are not marked lost */
+    bool unsent;      /* one of the latter is reachable */
 };
 /* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
  * (LOCKER-5). */

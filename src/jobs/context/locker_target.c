@@ -49,33 +49,6 @@ int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32
 
 /* ---- LOCKER-5 ---- */
 
-/* Returns whether every k keepers include one that has the entries, and k + 1 have them. */
-static bool count_copies(const struct sl_vault *v, uint32_t copies, struct sl_later_proof *ret)
-{
-    *ret = (struct sl_later_proof){ .proved = (unsigned)__builtin_popcount(copies) };
-    for (size_t i = 0; i < v->keeper_count; i++)
-        ret->missing += !sl_vault_lost(v, i) && (copies >> i & 1) == 0 ? 1 : 0;
-    return ret->proved > v->need && ret->missing < v->need;
-}
-
-sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
-                     struct sl_later_proof *ret, struct sl_err *err)
-{
-    struct sl_later_locker *l = &o->vault->later[locker];
-    uint32_t copies = 0;
-
-    SL_TRY(sl_journal_later_copies(j, &l->said.id, false, &copies, err));
-    if (!count_copies(o->vault, copies, ret) || l->ready)
-        return SL_OK;
-    SL_TRY(sl_journal_later_copies(j, &l->said.id, true, &copies, err));
-    if (!count_copies(o->vault, copies, ret))
-        return SL_OK;
-    l->ready = true;
-    const sl_rc rc = sl_later_save(o->home, o->vault, locker, err);
-    l->ready = rc == SL_OK; /* the next command must make the same choice */
-    return rc;
-}
-
 sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int locker,
                         const char *then, struct sl_err *err)
 {

@@ -12,6 +12,7 @@ sources = files(
   'forward_entries.c',
   'keeper_claims.c',
   'later_lockers.c',
+  'locker_proof.c',
   'locker_target.c',
   'mail_copy.c',
   'mail_outbox.c',

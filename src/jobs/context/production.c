@@ -27,6 +27,7 @@
 #include "home/lost_keepers.h"
 #include "home/request_notes.h"
 #include "home/swap.h"
+#include "journal/remembered.h"
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
 
@@ -294,6 +295,21 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     return SL_OK;
 }
 
+static void tell_unstored(struct sl *sl, const struct sl_journal *j)
+{
+    const uint64_t count = sl_journal_unstored(j);
+
+    if (count > 0)
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
+               "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
+               count),
+            (uintmax_t)count,
+            _("this key folder uses its own copy\n"
+              "  to store that copy at the keepers, run: safelight repair"));
+}
+
 /* Whatever a verb is about: what keepers hide, and who forges, is said to whoever looks. */
 static void tell_oddities(struct sl *sl, const struct sl_journal *j)
 {
@@ -332,6 +348,7 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
                "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
                j->missing),
             (uintmax_t)j->missing, j->missing_text);
+    tell_unstored(sl, j);
     if (j->disagreements > 0)
         sl_tell(sl, SL_SAY_WARNING,
                 N_("in %ju case, two authors saw different versions of a journal entry: %s",

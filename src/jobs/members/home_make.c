@@ -19,6 +19,7 @@
 #include "home/setup_hold.h"
 #include "home/work_factor.h"
 #include "journal/cache.h"
+#include "journal/remembered.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
 
@@ -53,7 +54,7 @@ static sl_rc copy_opened(struct sl_vault_open *from, struct sl_home *home, struc
         else if (sl_opened_is_closed(from->home, v, i))
             SL_TRY(sl_opened_close(home, v, i, err));
     }
-    return SL_OK;
+    return sl_remember_in_copy(from->home, home, v, &from->voice, err);
 }
 
 sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)

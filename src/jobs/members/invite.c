@@ -20,6 +20,7 @@
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
+#include "journal/bundle.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
 #include "members/recovery_record.h"
@@ -55,6 +56,7 @@ static sl_rc fill_invitation(const struct sl_inviting *in, struct secrets *texts
     i->handed_on = in->handed_on;
     memcpy(i->to, in->to->card.sign, sizeof i->to);
     i->founding = in->founding;
+    i->bundle = in->bundle;
     SL_TRY(sl_age_identity_text(v->care_identity, &texts->care, err));
     i->care_identity = bare(texts->care);
     if (in->share != NULL)
@@ -315,6 +317,22 @@ static sl_rc go_on(struct inviting *i, struct sl_err *err)
     return is_said(i) ? sl_begun_end(&i->begun, err) : sl_scribe_waits("", err);
 }
 
+/* The keepers that a member offloads to may never have heard of that member. `b` may be NULL. */
+static sl_rc make_with_bundle(struct inviting *i, struct sl_inviting in, const struct sl_scribe *b,
+                              struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX);
+    const struct sl_bundle_in from = { .home = i->open.home,
+                                       .vault = i->open.vault,
+                                       .voice = &i->open.voice,
+                                       .unsent = b != NULL ? sl_scribe_written(b) : NULL };
+
+    if (in.as != SL_INVITED_TRUSTEE)
+        SL_TRY(sl_bundle_content(&from, i->card.card.sign, &content, err));
+    in.bundle = sl_buf_view(&content);
+    return sl_invitation_make(i->sl, &in, i->ret->words, err);
+}
+
 static sl_rc invite(struct inviting *i, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
@@ -335,7 +353,7 @@ static sl_rc invite(struct inviting *i, struct sl_err *err)
     if (!i->begun.again || !is_said(i))
         SL_TRY(say_grants(i->sl, &i->open, i->journal, &i->card, i->known, i->grants,
                           in.grant_count, &b, err));
-    SL_TRY(sl_invitation_make(i->sl, &in, i->ret->words, err));
+    SL_TRY(make_with_bundle(i, in, b, err));
     if (b != NULL) {
         SL_TRY(sl_scribe_send(b, err));
         SL_TRY(sl_scribe_arrived(b, err));
@@ -395,7 +413,7 @@ static sl_rc hand_on(struct inviting *i, struct sl_err *err)
 
     SL_TRY(sl_invited_founding(i->journal, &plain, &in.founding, err));
     SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
-    SL_TRY(sl_invitation_make(i->sl, &in, i->ret->words, err));
+    SL_TRY(make_with_bundle(i, in, NULL, err));
     return sl_begun_end(&i->begun, err);
 }
 

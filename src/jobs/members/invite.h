@@ -24,6 +24,7 @@ struct sl_inviting {
     bool handed_on;        /* version 2: the journal, not the setup entry, vouches for the author */
     bool own;              /* to oneself: the keepers' credentials are not reduced */
     bool short_of_room;    /* omit the encrypted locker keys, which the journal also has */
+    struct sl_view bundle; /* unencrypted (journal/bundle.h), or empty */
 };
 /* Writes the signed invitation to `plain`, which must be a fixed buffer in guarded memory. */
 sl_rc sl_invitation_plain(const struct sl_inviting *in, struct sl_buf *plain, struct sl_err *err);

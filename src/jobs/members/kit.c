@@ -20,12 +20,12 @@
 #include "home/keys.h"
 #include "home/lost_keepers.h"
 #include "home/work_factor.h"
+#include "journal/bundle.h"
 #include "journal/roles.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
 #include "members/resume.h"
 #include "members/revoke.h"
-#include "transfer/spool.h"
 
 #define KIT_ALIAS    "kit" /* inside a kit: it knows no name of a film */
 #define MACHINES_MAX 1000u /* that have a kit of one name, with a number behind it */
@@ -136,37 +136,6 @@ static sl_rc accepted(struct sl *sl, const struct sl_vault_open *o, struct sl_jo
     return SL_OK;
 }
 
-/* Nobody believes a kit that the journal does not name. A card is called safe with all keepers lost
- * but the needed ones, so one of these has to know the kit, whichever they are. */
-static void warn_of_waiting(struct sl *sl, const struct sl_vault_open *o, const char *alias)
-{
-    SL_AUTO_FREE(spool) *spool = NULL;
-    const struct sl_vault *v = o->vault;
-    const char *waits = NULL; /* the first that does not know it */
-    unsigned know = 0, all = 0;
-
-    if (sl_spool_open(o->home, v, &spool, NULL) != SL_OK)
-        return;
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        uint64_t waiting = 0;
-        if (sl_vault_lost(v, i))
-            continue;
-        all++;
-        if (sl_spool_count(spool, &v->keepers[i].id, &waiting, NULL) == SL_OK && waiting == 0)
-            know++;
-        else if (waits == NULL)
-            waits = v->keepers[i].alias;
-    }
-    if (waits != NULL && (know <= v->need || know + v->need <= all))
-        sl_tell(sl, SL_SAY_WARNING,
-                _("too few keepers have a record of kit '%s' (%u of %u): if those keepers are "
-                  "lost, the rolls that the kit writes will be untrusted\n"
-                  "  keep the kit here until '%s' is reachable, then run: safelight send\n"
-                  "  if that keeper is permanently lost, run this and make another kit:\n"
-                  "  safelight keeper lost %s"),
-                alias, know, all, waits, sl_typed(waits).text);
-}
-
 struct making {
     struct sl *sl;
     const struct sl_kit_make *job;
@@ -233,8 +202,12 @@ static sl_rc name_it(struct making *m, struct sl_err *err)
     char have[SL_ALIAS_MAX + 1];
 
     sl_sign_key_public(&m->kit->sign, key);
-    if (sl_journal_role_of(m->journal, key, have) == SL_ROLE_CAPTURE)
-        return SL_OK;
+    if (sl_journal_role_of(m->journal, key, have) == SL_ROLE_CAPTURE) {
+        const struct sl_bundle_in from = { .home = m->open.home,
+                                           .vault = m->open.vault,
+                                           .voice = &m->open.voice };
+        return sl_bundle_give(&from, m->kit, err);
+    }
     SL_TRY(sl_secret_blank(KEYS_BYTES, &keys, err));
     uint8_t *at = sl_secret_fill(keys);
     memcpy(at, sl_secret_expose(m->kit->state.bytes).at, SL_SESSION_KEY_BYTES);
@@ -270,10 +243,9 @@ static sl_rc write_it(struct making *m, struct sl_err *err)
     SL_TRY(sl_people_new_passphrase(m->sl, &job->new_from, job->new_no_passphrase,
                                     _("passphrase of the new kit"), &words, err));
     const unsigned work = sl_work_factor(job->at.low_memory, 0);
+    SL_TRY(name_it(m, err));
     SL_TRY(sl_kit_write(m->kit, words, work, &file, err));
     sl_warn_work_factor(m->sl, words, work);
-    SL_TRY(name_it(m, err));
-    warn_of_waiting(m->sl, &m->open, m->ret->alias);
     SL_TRY(sl_begun_paper(&m->begun, sl_secret_expose(file), "", NULL, err));
     return sl_file_write_private(m->sl, job->out, sl_secret_expose(file), err);
 }

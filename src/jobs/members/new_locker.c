@@ -207,17 +207,6 @@ static sl_rc announce(struct sl *sl, struct sl_vault_open *o, const struct sl_jo
     return sl_scribe_send(b, err);
 }
 
-/* Loading the journal has sent whatever an earlier run left in the spool. If a reachable keeper
- * still lacks the entries, they are written again: readers count a repeated locker once. */
-static bool needs_announcing(const struct sl_journal *j, const struct sl_later_proof *proof)
-{
-    unsigned reachable = 0;
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        reachable += !j->keepers[i].away && (j->vault->lost >> i & 1) == 0 ? 1 : 0;
-    return proof->proved < reachable;
-}
-
 static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j, int locker,
                       struct sl_locker_made *ret, struct sl_err *err)
 {
@@ -225,7 +214,9 @@ static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     struct sl_later_proof proof;
 
     SL_TRY(sl_later_prove(o, *j, locker, &proof, err));
-    if (!l->ready && needs_announcing(*j, &proof)) {
+    /* Loading the journal has sent whatever an earlier run left in the spool. If a reachable keeper
+     * still lacks the entries, they are written again: readers count a repeated locker once. */
+    if (!l->ready && proof.unsent) {
         SL_AUTO_FREE(journal) *newer = NULL;
         SL_TRY(announce(sl, o, *j, locker, err));
         SL_TRY(sl_vault_journal(sl, o, false, &newer, err));

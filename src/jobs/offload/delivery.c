@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/bundle.h"
 #include "offload/internal.h"
 
 /* ---- sending entries ---- */
@@ -235,19 +236,44 @@ static sl_rc save_state(struct offload *o, const struct sl_entry_out *entry, str
     return sl_state_save(o->place, &o->state, slips, entry->count, err);
 }
 
-/* An entry that has nothing but a body for care. */
-static sl_rc say(struct offload *o, uint32_t kind, const struct sl_buf *body, struct sl_err *err)
+/* `body` is the journal body, or NULL. */
+static sl_rc write_entry(struct offload *o, struct sl_entry_in in, const struct sl_buf *body,
+                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
     SL_AUTO_CLEAR(entry_out) entry = { 0 };
-    struct sl_entry_in in = { .kind = kind };
 
-    SL_TRY(sl_care_body_write(sl_buf_view(body), &care, in.care_hash, err));
+    if (body != NULL)
+        SL_TRY(sl_care_body_write(sl_buf_view(body), &care, in.care_hash, err));
     in.care_body = sl_buf_view(&care);
     SL_TRY(sl_writing_entry(o->session, &in, &entry, err));
     o->state.entries++;
     SL_TRY(save_state(o, &entry, err));
     return sl_offload_send_entry(o, &entry, err);
+}
+
+/* An entry that has nothing but a body for care. */
+static sl_rc say(struct offload *o, uint32_t kind, const struct sl_buf *body, struct sl_err *err)
+{
+    return write_entry(o, (struct sl_entry_in){ .kind = kind }, body, err);
+}
+
+/* BUNDLE-4. The bundle precedes the parts, so a keeper that lacks it does not count. */
+static sl_rc open_with_bundle(struct offload *o, const struct sl_buf *opened, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
+    const struct sl_bundle_in from = { o->in->home, o->in->vault, o->in->voice,
+                                       .lockers = &o->in->vault->lockers[o->in->locker],
+                                       .locker_count = 1 };
+    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+
+    SL_TRY(sl_bundle_own(&from, &bundle, err));
+    struct sl_view pieces = sl_buf_view(&bundle);
+    (void)sl_bundle_attach(&pieces, &in);
+    SL_TRY(write_entry(o, in, opened, err));
+    for (in.kind = SL_ENTRY_BUNDLE; sl_bundle_attach(&pieces, &in);)
+        SL_TRY(write_entry(o, in, NULL, err));
+    return SL_OK;
 }
 
 sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *err)
@@ -267,7 +293,7 @@ sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *er
     o->state.entries = 0;
     SL_TRY(sl_state_add_session(&o->state, &o->session->names, err));
     SL_TRY(sl_checksum_note_session(o, err));
-    return say(o, SL_ENTRY_OPENED, &body, err);
+    return open_with_bundle(o, &body, err);
 }
 
 /* BODY-23: it is the entry before the verdict, and durable before that is written. */

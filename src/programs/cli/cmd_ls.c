@@ -44,7 +44,9 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *line, co
                  sl_cli_date(line->claimed).text, name, line->number,
                  (unsigned long long)line->files, author.text[0] == '\0' ? "?" : author.text,
                  line->whole ? "" : _("  incomplete"),
-                 line->revoked ? _("  untrusted: written with a revoked key") : "");
+                 !line->revoked           ? ""
+                 : author.text[0] == '\0' ? _("  untrusted: its author is unknown")
+                                          : _("  untrusted: written with a revoked key"));
 }
 
 static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, struct sl_err *err)

@@ -83,6 +83,7 @@ struct sl_invitation {
     struct sl_invited_grant grants[SL_INVITED_GRANTS_MAX];
     size_t keeper_count;
     struct sl_invited_keeper keepers[SL_KEEPERS_MAX];
+    struct sl_view bundle; /* versions 3 and 4: a set of entries (entry_set.h); otherwise empty */
 };
 /* Appends the invitation, signed by `writer`, who must be the administrator unless `handed_on` is
  * set. `by` is ignored. *out must be in guarded memory. */

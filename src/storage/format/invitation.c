@@ -17,6 +17,7 @@
 #define PURPOSE       "safelight/1 invitation"
 #define SHARE_CARRIED 88u /* docs/format/quorum.md, "Share" */
 #define HANDED_ON     2u  /* the version that names its writer */
+#define WITH_BUNDLE   2u  /* is added to the version */
 
 /* PEOPLE-11, PEOPLE-16: an identity's text, and that it opens what is sealed to `to`. */
 static sl_rc judge_identity(struct sl_view text, const struct sl_age_recipient *to,
@@ -190,7 +191,9 @@ static sl_rc judge(const struct sl_invitation *i, struct sl_founding *founding, 
 static void write_fields(struct sl_pen *p, const struct sl_invitation *i,
                          const uint8_t by[SL_SIGN_PUBLIC_BYTES])
 {
-    sl_pen_stamp_of(p, MAGIC, i->handed_on ? HANDED_ON : SL_FORMAT_VERSION);
+    sl_pen_stamp_of(p, MAGIC,
+                    (i->handed_on ? HANDED_ON : SL_FORMAT_VERSION) +
+                        (i->bundle.len > 0 ? WITH_BUNDLE : 0));
     sl_pen_u32(p, (uint32_t)i->as);
     sl_pen_bytes(p, i->to, sizeof i->to);
     if (i->handed_on)
@@ -214,6 +217,10 @@ static void write_fields(struct sl_pen *p, const struct sl_invitation *i,
     for (size_t at = 0; at < i->keeper_count; at++) {
         sl_keeper_info_write(p, &i->keepers[at].info);
         sl_pen_carried(p, i->keepers[at].access);
+    }
+    if (i->bundle.len > 0) {
+        sl_pen_u32(p, (uint32_t)i->bundle.len);
+        sl_pen_view(p, i->bundle);
     }
 }
 
@@ -294,9 +301,14 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
     uint32_t version = 0;
 
     SL_TRY(judge_size(in.len, err));
-    SL_TRY(sl_stamp_read_upto(&c, MAGIC, HANDED_ON, what, &version, err)); /* PEOPLE-8 */
-    i.handed_on = version == HANDED_ON;
+    /* PEOPLE-8 */
+    SL_TRY(sl_stamp_read_upto(&c, MAGIC, HANDED_ON + WITH_BUNDLE, what, &version, err));
+    i.handed_on = version == HANDED_ON || version == HANDED_ON + WITH_BUNDLE;
     SL_TRY(read_fields(&c, &i, err));
+    if (version > HANDED_ON) {
+        i.bundle = sl_cur_take(&c, sl_cur_u32(&c));
+        c.spoilt |= i.bundle.len == 0;
+    }
     sl_sha256_of((struct sl_view){ in.at, in.len - c.left }, hash);
     struct sl_view signature = sl_cur_take(&c, SL_SIGNATURE_BYTES);
     SL_TRY(sl_cur_end(&c, what, err)); /* PEOPLE-8 */

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'bodies.c',
+  'bundle.c',
   'contact.c',
   'control_bodies.c',
   'decision.c',
   'entry.c',
+  'entry_set.c',
   'field_writer.c',
   'heads.c',
   'invitation.c',

@@ -100,6 +100,7 @@ struct sl_vault {
     struct sl_vault_heirs heirs;             /* the current quorum, if it has changed */
     struct sl_buf sealed[SL_LOCKERS_MAX];    /* each locker's identity, encrypted to the quorum */
     struct sl_buf test_locker, test_request; /* the test that every trustee answers on accepting */
+    struct sl_buf bundle;                    /* on set only; encrypted (format/bundle.h) */
     char folder[SL_VAULT_FOLDER_ROOM];       /* relative to the home; "": productions/ALIAS */
 };
 

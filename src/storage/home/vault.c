@@ -11,6 +11,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "format/bundle.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/home.h"
@@ -18,6 +19,7 @@
 /* Earlier versions refuse the second: they would ask trustees who have no shares any more. */
 #define FIRST_LINE      "safelight-home 1"
 #define FIRST_OF_HEIRED "safelight-home 2"
+#define FIRST_OF_BUNDLE "safelight-home 3"
 
 sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err)
 {
@@ -43,6 +45,7 @@ void sl_vault_free(struct sl_vault *v)
     free(v->remembered);
     sl_buf_clear(&v->test_locker);
     sl_buf_clear(&v->test_request);
+    sl_buf_clear(&v->bundle);
     sl_wipe(v->net.proxy, sizeof v->net.proxy); /* it may hold a password */
     free(v);
 }
@@ -164,6 +167,13 @@ static sl_rc put_lockers(struct sl_pen *p, const struct sl_vault *v, struct sl_e
     return SL_OK;
 }
 
+static const char *first_line(const struct sl_vault *v)
+{
+    if (v->bundle.len > 0)
+        return FIRST_OF_BUNDLE;
+    return v->heirs.quorum_bytes > 0 ? FIRST_OF_HEIRED : FIRST_LINE;
+}
+
 sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *whole = NULL;
@@ -173,7 +183,7 @@ sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl
     struct sl_pen p = sl_pen_to(&text, NULL);
 
     /* The production, and this home's own keys. */
-    put_text(&p, v->heirs.quorum_bytes > 0 ? FIRST_OF_HEIRED : FIRST_LINE, "\nalias ");
+    put_text(&p, first_line(v), "\nalias ");
     put_text(&p, v->alias, "");
     put_hex(&p, "\nproduction ", (struct sl_view){ v->production, sizeof v->production });
     put_hex(&p, "\nmaker ", (struct sl_view){ v->maker, sizeof v->maker });
@@ -215,6 +225,8 @@ sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl
         if (v->access[i] != NULL)
             put_hex(&p, "\naccess ", sl_secret_expose(v->access[i]));
     }
+    if (v->bundle.len > 0)
+        put_hex(&p, "\nbundle ", sl_buf_view(&v->bundle));
 
     put_text(&p, "\nend\n", "");
     if (sl_pen_done(&p) != SL_OK)
@@ -361,13 +373,29 @@ static bool read_access(struct sl_view *line, struct sl_vault *v)
     return true;
 }
 
+static bool read_bundle(struct sl_view *line, struct sl_buf *ret)
+{
+    const size_t len = line->len / 2;
+    struct sl_bundle_piece piece;
+
+    if (len == 0 || len > SL_BUNDLE_BYTES_MAX)
+        return false;
+    *ret = (struct sl_buf){ .at = malloc(len), .len = len, .cap = len, .limit = len };
+    if (ret->at == NULL || !take_hex(line, ret->at, len))
+        return false;
+    for (struct sl_view rest = sl_buf_view(ret); rest.len > 0;)
+        if (!sl_bundle_next(&rest, &piece))
+            return false;
+    return true;
+}
+
 /* The lines that stand there once, in any order; "end" is the last of the file. */
 enum { ALIAS, PRODUCTION, MAKER, ROLE, NEED, SIGN, STATE, CARE, END, ONCE };
 /* ... and those that need not, but not twice either. */
-enum { PERSON = ONCE, QUORUM, TEST, PROXY, HEIRS, VOICE, AT_MOST_ONCE };
+enum { PERSON = ONCE, QUORUM, TEST, PROXY, HEIRS, VOICE, BUNDLE, AT_MOST_ONCE };
 static const char *const ONCE_WORDS[AT_MOST_ONCE] = {
     "alias", "production", "maker",  "role", "need",  "sign",  "state", "care",
-    "end",   "person",     "quorum", "test", "proxy", "heirs", "voice",
+    "end",   "person",     "quorum", "test", "proxy", "heirs", "voice", "bundle",
 };
 
 static bool read_once(unsigned which, struct sl_view *line, struct sl_vault *v)
@@ -389,6 +417,7 @@ static bool read_once(unsigned which, struct sl_view *line, struct sl_vault *v)
     case PERSON: return line->len > 0 && take_identity(line, &v->person);
     case QUORUM: return read_quorum(line, v->quorum, &v->quorum_bytes);
     case HEIRS: return read_quorum(line, v->heirs.quorum, &v->heirs.quorum_bytes);
+    case BUNDLE: return read_bundle(line, &v->bundle);
     case PROXY:
         return to_text(sl_view_until(line, ' '), v->net.proxy, sizeof v->net.proxy) &&
                sl_net_proxy_check(v->net.proxy, NULL) == SL_OK;
@@ -481,10 +510,11 @@ sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *e
     unsigned number = 1, seen = 0;
 
     bool second = sl_view_is(first, FIRST_OF_HEIRED);
-    if (!second && !sl_view_is(first, FIRST_LINE))
+    const bool third = sl_view_is(first, FIRST_OF_BUNDLE);
+    if (!second && !third && !sl_view_is(first, FIRST_LINE))
         return sl_fail(err, SL_E_BROKEN,
                        _("this key folder is damaged, or from a newer Safelight: it is not in "
-                         "format version 1 or 2"));
+                         "format version 1, 2 or 3"));
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         number++;
@@ -495,7 +525,8 @@ sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *e
                            number);
     }
     if ((seen & ((1u << ONCE) - 1)) != (1u << ONCE) - 1 || v->keeper_count <= v->need ||
-        v->locker_count == 0 || !quorum_whole(v, seen) || !heirs_whole(v, second))
+        v->locker_count == 0 || !quorum_whole(v, seen) || !heirs_whole(v, second) ||
+        third != (v->bundle.len > 0)) /* VAULT-10 */
         return sl_fail(err, SL_E_BROKEN,
                        _("the production's file in the key folder is incomplete"));
     if (!all_differ(v))

@@ -54,6 +54,8 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
 {
     struct sl_err why = { 0 };
 
+    if (e->held == 0 && sl_spare_of(j, e) != NULL)
+        return sl_spare_verify(j->vault, sl_spare_of(j, e), ret, err);
     if (j->told->mail != NULL)
         return sl_journal_fetch_mail(j, e, ret, err);
     for (size_t turn = 0; turn < 2 * j->keeper_count; turn++) { /* who was away is asked last */
@@ -71,6 +73,8 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
         bool lie = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
         k->lied += lie && j->compared ? 1 : 0; /* else that counts it */
     }
+    if (sl_spare_of(j, e) != NULL)
+        return sl_spare_verify(j->vault, sl_spare_of(j, e), ret, err);
     SL_TRY(sl_journal_sound(j, err));
     return sl_fail(
         err, SL_E_BROKEN,

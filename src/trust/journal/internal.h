@@ -15,6 +15,7 @@
 #include "journal/load.h"
 #include "journal/quorum_chain.h"
 #include "journal/rollback_check.h"
+#include "journal/spare_copies.h"
 #include "transfer/handle_pool.h"
 
 struct put_off {         /* a deferred stored entry, read only if there is reason to trust it */
@@ -138,6 +139,7 @@ struct journal_tables {
     struct sl_head *passed;
     size_t put_off_count, put_off_room, passed_count, passed_room;
     struct sl_mail *mail; /* mail_load.c: the entries, if they did not come from keepers */
+    struct spare_copies spare;
 };
 
 /* Creates j->told with empty tables; `home` may be NULL. The tables are locked only while
@@ -295,8 +297,7 @@ sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry 
 sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct opened_slip *s,
                            struct sl_err *err);
 
-/* Returns whether `e` is a trusted part. With `revoked`, it also accepts a part that is untrusted
- * only because its author's key was revoked. */
+/* Returns whether `e` is a trusted part. With `revoked`, it also accepts a part that is untrusted only because its author's key is revoked or unknown. */
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);
 
 /* Assemble the rolls from the entries (rolls.c). sl_journal_make_shut() does so for locked lockers,
@@ -368,6 +369,8 @@ struct sl_past {              /* what a home knows from earlier loads */
     struct sl_home *home;     /* home for temporary files, or NULL */
     bool people;              /* load only control entries */
     struct sl_mail *mail;     /* load these entries and contact no keeper; the journal takes them */
+    struct sl_entry_set *spare; /* remembered entries, or NULL; the journal takes them */
+    bool offline;               /* load only `spare` */
 };
 /* sl_past_open() reads the home's saved state; set `people` first. Unreadable state is treated as
  * absent. sl_past_keep() saves what the load found; a failure only means reading it again next time
@@ -398,6 +401,9 @@ sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct 
 /* Counts the entries that this home saw earlier as missing, but records nothing new
  * (rollback_check.c). */
 sl_rc sl_journal_compare_seen(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
+
+/* Ends a load that contacts no keeper: adds the spare copies, and judges all entries (load.c). */
+sl_rc sl_journal_judge_offline(struct sl_journal *j, struct sl_err *err);
 
 /* Load the entries of a mail file, fetch one of them again, and free them (mail_load.c). */
 sl_rc sl_journal_read_mail(struct sl_journal *j, struct sl_mail *mail, struct sl_err *err);

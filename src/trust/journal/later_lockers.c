@@ -358,3 +358,42 @@ sl_rc sl_journal_later_copies(struct sl_journal *j, const struct sl_id *id, bool
     *ret = found;
     return SL_OK;
 }
+
+/* The name of attempt 0 stays free for the author's own copy, which may still be in a spool. */
+static sl_rc copy_entry(struct sl_journal *j, const struct sl_journal_entry *e, size_t place,
+                        struct sl_slip_room *room)
+{
+    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
+    const struct sl_journal_keeper *k = &j->keepers[place];
+    struct sl_view bytes = { room->slip, SL_SLIP_BYTES };
+    struct sl_object name;
+
+    if ((e->held >> place & 1) != 0)
+        return sl_journal_slip_at(j, place, e, room, &name, &bytes, NULL);
+    SL_TRY(sl_journal_reseal(j, e, room->slip, NULL));
+    sl_object_by_wrapped(&names, SL_OBJECT_SLIP, &k->info->id, e->number, 0, 1, &name);
+    SL_TRY(sl_keeper_put(k->handle, &name, &bytes, 1, NULL));
+    SL_TRY(sl_keeper_get(k->handle, &name, 0, SL_SLIP_BYTES, j->room.slip, NULL));
+    return memcmp(room->slip, j->room.slip, SL_SLIP_BYTES) == 0 ? SL_OK : SL_E_BROKEN;
+}
+
+sl_rc sl_journal_later_spread(struct sl_journal *j, const struct sl_id *id, uint32_t *copies,
+                              struct sl_err *err)
+{
+    SL_AUTO_CLEAR(slip_room) room = { 0 };
+    const struct sl_journal_later *l = sl_journal_later(j, id);
+
+    if (l == NULL || !l->trusted || sl_journal_unbroken(j, l->session) <= l->entry->number)
+        return SL_OK;
+    SL_TRY(sl_slip_room_make(&room, err));
+    sl_way_wait(&j->hands->way, SL_PATIENCE_GLANCE);
+    for (size_t i = 0; i < j->keeper_count && __builtin_popcount(*copies) <= j->vault->need; i++) {
+        bool good = !j->keepers[i].away && ((*copies | j->vault->lost) >> i & 1) == 0;
+        struct sl_session_walk w = sl_session_walk(j, l->session);
+        for (struct sl_journal_entry e; good && sl_session_next(&w, &e);)
+            good = copy_entry(j, &e, i, &room) == SL_OK;
+        *copies |= good ? 1u << i : 0;
+    }
+    sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
+    return sl_journal_sound(j, err);
+}

@@ -16,6 +16,7 @@
 #include "format/field_writer.h"
 #include "journal/internal.h"
 #include "journal/later_lockers.h"
+#include "journal/remembered.h"
 #include "journal/rollback_check.h"
 #include "journal/second_copy.h"
 #include "transfer/fetch.h"
@@ -121,6 +122,7 @@ static sl_rc add_entry(struct sl_journal *j, size_t session, const struct opened
     e.is.malformed = rc != SL_OK; /* its author's doing, not the keeper's: kept, not believed */
     e.is.readable = e.is.readable && !e.is.malformed;
     SL_TRY(sl_journal_note_heads(j, s, &e.is, err));
+    SL_TRY(sl_spare_note(j, session, s, err));
     return sl_journal_append(j, &e, err);
 }
 
@@ -503,8 +505,10 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
         SL_TRY(sl_journal_ask_people(j, voice, err));
     else
         SL_TRY(ask_in_turn(j, voice, err));
+    SL_TRY(sl_spare_take(j, voice, err)); /* they may authorise what was put off */
     SL_TRY(ask_for_put_off(j, voice, err));
     SL_TRY(sl_journal_ask_later(j, voice, err));
+    SL_TRY(sl_spare_take(j, voice, err));
     SL_TRY(sl_journal_take_named(j, err));
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].away)
@@ -519,11 +523,25 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
     return SL_OK;
 }
 
+sl_rc sl_journal_judge_offline(struct sl_journal *j, struct sl_err *err)
+{
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        j->keepers[i].away = true;
+        sl_journal_trouble(&j->keepers[i], _("the keeper is unreachable"));
+    }
+    SL_TRY(sl_spare_take(j, NULL, err));
+    SL_TRY(sl_journal_judge(j, err));
+    j->compared = true;
+    return sl_journal_compare_heads(j, err);
+}
+
 static sl_rc read_and_compare(struct sl_journal *j, const struct sl_past *past, bool thorough,
                               const struct sl_reporter *voice, struct sl_err *err)
 {
     if (past->mail != NULL)
         return sl_journal_read_mail(j, past->mail, err);
+    if (past->offline)
+        return sl_journal_judge_offline(j, err);
     SL_TRY(ask_all(j, past, thorough, voice, err));
     sl_parts_free(SL_TAKE(j->parts));
     SL_TRY(sl_journal_judge(j, err));
@@ -581,6 +599,8 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     /* Our own disk may be why a name was not found: then no keeper is said to lack it. */
     SL_TRY(sl_journal_unless_lost(j, read_and_compare(j, past, thorough, voice, err), err));
     SL_TRY(put_together(j, thorough, err));
+    if (past->home != NULL && past->mail == NULL && !past->offline)
+        sl_remember_journal(j, past->home, voice);
     if (v->net.low_memory) /* their connections would lie idle beside the packs */
         sl_hands_let_go(j->hands);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
@@ -593,10 +613,12 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
                      enum sl_patience patience, const struct sl_reporter *voice,
                      struct sl_journal **ret, struct sl_err *err)
 {
-    struct sl_past past = { .people = people };
+    SL_AUTO_CLEAR(entry_set) remembered = { 0 };
+    struct sl_past past = { .people = people, .spare = &remembered };
     SL_AUTO_FREE(journal) *j = NULL;
 
     sl_past_open(&past, home, v, thorough, voice);
+    sl_remembered_try(home, v, voice, &remembered);
     sl_rc rc = sl_journal_load_but(sl_home_os(home), v, &past, thorough, patience, voice, &j, err);
     if (rc == SL_OK)
         sl_past_keep(&past, home, j, voice);

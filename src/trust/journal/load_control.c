@@ -187,6 +187,10 @@ sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voic
         SL_TRY(meet_sessions(j, &named, voice, err));
         SL_TRY(sl_journal_judge_authors(j, err));
         SL_TRY(read_wanted(j, false, voice, &more, err));
+        if (!more) {
+            SL_TRY(sl_spare_take(j, voice, err));
+            more = named < j->entry_count;
+        }
         if (!more && sl_journal_lacks_motion(j)) /* AUTH-4: whoever wrote its text */
             SL_TRY(read_wanted(j, true, voice, &more, err));
     }

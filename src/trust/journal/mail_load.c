@@ -88,10 +88,6 @@ sl_rc sl_journal_read_mail(struct sl_journal *j, struct sl_mail *mail, struct sl
     SL_TRY(sl_have(j->told->mail, err));
     *j->told->mail = *mail;
     *mail = (struct sl_mail){ 0 };
-    for (size_t i = 0; i < j->keeper_count; i++) {
-        j->keepers[i].away = true;
-        sl_journal_trouble(&j->keepers[i], _("the keeper is unreachable"));
-    }
     struct placed *placed = calloc(j->told->mail->count + 1, sizeof *placed);
     bool *of_roll = calloc(j->told->mail->count + 1, sizeof *of_roll);
     sl_rc rc =
@@ -99,9 +95,7 @@ sl_rc sl_journal_read_mail(struct sl_journal *j, struct sl_mail *mail, struct sl
     free(placed);
     free(of_roll);
     SL_TRY(rc);
-    SL_TRY(sl_journal_judge(j, err));
-    j->compared = true;
-    return sl_journal_compare_heads(j, err);
+    return sl_journal_judge_offline(j, err);
 }
 
 sl_rc sl_journal_fetch_mail(const struct sl_journal *j, const struct sl_journal_entry *e,
@@ -172,19 +166,30 @@ static sl_rc without_usurped(struct sl_journal *j, struct sl_mail *ret, struct s
     return SL_OK;
 }
 
+static sl_rc load_once(const struct sl_os *os, struct sl_home *home, const struct sl_vault *v,
+                       struct sl_mail *mail, struct sl_journal **ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(entry_set) remembered = { 0 };
+    struct sl_past past = { .home = home, .people = true, .mail = mail, .spare = &remembered };
+    struct sl_err why = { 0 };
+
+    /* If the file is damaged, the entries that only it had count as missing (MAIL-8). */
+    if (home != NULL && sl_remembered_read(home, v, &remembered, &why) == SL_E_SYSTEM)
+        return sl_fail(err, SL_E_SYSTEM, "%s", why.text);
+    return sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, ret, err);
+}
+
 sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const struct sl_vault *v,
                            struct sl_mail *mail, struct sl_journal **ret, struct sl_err *err)
 {
-    struct sl_past past = { .home = home, .people = true, .mail = mail };
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(mail) rest = { 0 };
 
-    SL_TRY(sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, &j, err));
+    SL_TRY(load_once(os, home, v, mail, &j, err));
     SL_TRY(without_usurped(j, &rest, err));
     if (rest.entries != NULL) {
         sl_journal_free(SL_TAKE(j));
-        past.mail = &rest;
-        SL_TRY(sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, &j, err));
+        SL_TRY(load_once(os, home, v, &rest, &j, err));
     }
     if (home != NULL)
         SL_TRY(sl_journal_compare_seen(j, home, err));

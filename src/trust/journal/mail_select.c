@@ -53,6 +53,8 @@ static sl_rc add(struct choosing *c, const struct sl_journal_entry *e, uint32_t 
     sl_rc rc = sl_journal_whole(c->j, e, &c->room.plain, &one.slip, &record, &session, err);
     if (sl_mail_omits_body(e->kind))
         one.slip.body = (struct sl_view){ 0 };
+    else if (e->has_body && (e->kind == SL_ENTRY_OPENED || e->kind == SL_ENTRY_BUNDLE))
+        one.slip.body = sl_view_of("-"); /* the file has the bundle's entries themselves */
     if (rc == SL_OK)
         rc = sl_mail_add(c->writer, &one, err);
     c->chosen.entries++;

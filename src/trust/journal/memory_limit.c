@@ -44,6 +44,7 @@ static void make_tables(struct journal_tables *t, struct sl_pager *p)
     t->part_places = sl_places_new(p);
     t->verdicts = sl_table_new(p, sizeof(struct verdict));
     t->unread = sl_table_new(p, sizeof(struct unread));
+    t->spare.unread = sl_table_new(p, sizeof(struct unread_bundle));
 }
 
 sl_rc sl_journal_make_told(struct sl_journal *j, struct sl_home *home, struct sl_err *err)
@@ -85,6 +86,8 @@ void sl_journal_free_told(struct journal_tables *t)
     sl_places_clear(&t->part_places);
     sl_journal_forget_heads(t);
     sl_journal_free_mail(t);
+    sl_entry_set_clear(&t->spare.set);
+    sl_table_clear(&t->spare.unread);
     sl_authority_clear(&t->authority);
     sl_pager_clear(&t->pager);
     sl_gate_free(t->turns.who);
@@ -128,8 +131,9 @@ void sl_journal_make_way(const struct sl_journal *j)
 
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
 {
-    const size_t bytes =
-        sl_pager_memory(j->pager) + j->words.count * (sizeof *j->words.at + sizeof *j->words.says);
+    const size_t bytes = sl_pager_memory(j->pager) +
+                         j->words.count * (sizeof *j->words.at + sizeof *j->words.says) +
+                         j->told->spare.set.bytes;
 
     return budget > bytes ? budget - bytes : 0;
 }

@@ -478,6 +478,15 @@ static sl_rc read_way_back(struct reading *r, struct sl_err *err)
                            "readable only by its owner, but others can read part of it"));
 }
 
+/* Its piece is read together with the session's first entry (bundle_read.c). */
+static sl_rc read_bundle(struct reading *r, struct sl_err *err)
+{
+    if (r->care.len > 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry with copies of other entries is invalid"));
+    return SL_OK;
+}
+
 /* TELL-3. What it says is for its recipient alone; where trustees are to open it, that one's key
  * lies sealed beside it. */
 static sl_rc read_telling(struct reading *r, struct sl_err *err)
@@ -547,6 +556,7 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_YES] = read_yes,
         [SL_ENTRY_ORDER] = read_order,
         [SL_ENTRY_DEALT] = read_dealt,
+        [SL_ENTRY_BUNDLE] = read_bundle,
         [SL_ENTRY_TELLING] = read_telling,
         [SL_ENTRY_DATED] = read_dated,
         [SL_ENTRY_QUALIFICATION] = read_qualification,

@@ -129,8 +129,8 @@ static bool is_misnumbered(const struct sl_journal *j, const struct sl_journal_s
 static enum sl_trust judge_entry(const struct sl_journal *j, const struct sl_journal_session *s,
                                  const struct sl_journal_entry *e)
 {
-
-    if (s->role == 0)
+    /* The roll of an unknown author is listed, unless it is a stranger's copy of a session. */
+    if (s->role == 0 && !(e->kind == SL_ENTRY_PART && (s->outranked || s->convicted)))
         return SL_TRUST_UNKNOWN_AUTHOR;
     if (s->convicted)
         return SL_TRUST_CONVICTED;

@@ -76,7 +76,7 @@ void sl_journal_excuse(struct sl_journal *j)
         folders |= sl_keeper_is_dialled(j->keepers[i].info->url) ? 0 : 1u << i;
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry e = sl_entry_at(j, i);
-        const bool said = sl_session_at(j, e.session).said;
+        const bool said = e.held != 0 && sl_session_at(j, e.session).said;
         for (size_t k = 0; said && k < j->keeper_count; k++)
             excuse(j, k, &e, folders);
     }

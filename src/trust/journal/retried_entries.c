@@ -15,7 +15,9 @@ sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e,
 
     loading.later_attempt = j->told->later_attempts = true;
     sl_table_set(&j->told->loading, session, &loading);
+    /* Every reader can check a bundle, and fetches another copy if this one is false. */
     *waits = attempt > j->told->attempts_taken && s->slip.body.len > 0 &&
+             s->record.kind != SL_ENTRY_OPENED &&
              sl_journal_find(j, session, s->record.number) == j->entry_count;
     return *waits ? sl_table_add(&j->told->later, &later, err) : SL_OK;
 }

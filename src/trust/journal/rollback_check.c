@@ -460,6 +460,10 @@ void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_va
 
 void sl_past_give(struct sl_past *past, struct sl_journal *j)
 {
+    if (past->spare != NULL) {
+        j->told->spare.set = *past->spare;
+        *past->spare = (struct sl_entry_set){ 0 };
+    }
     j->memory = SL_TAKE(past->memory);
     if (j->memory != NULL)
         sl_memory_begin(j->memory, j->pager);

@@ -2,26 +2,27 @@
  *
  * Assembles rolls from their parts. Each part names the entry of the previous part, so a roll is a
  * chain. A machine restored from a snapshot can fork the chain; the branch that completes the roll
- * is then shown, or else the longer one. Entries by a revoked key form separate rolls, so they
+ * is then shown, or else the longer one. Entries by a revoked or unknown key form separate rolls, so they
  * cannot affect the others.
  */
 #include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/decisions.h"
 #include "journal/internal.h"
 
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked)
 {
     return e->kind == SL_ENTRY_PART &&
-           (e->trust == SL_TRUST_YES || (revoked && e->trust == SL_TRUST_REVOKED && !e->malformed));
+           (e->trust == SL_TRUST_YES || (revoked && sl_decision_applies(e)));
 }
 
 static bool has_revoked(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.trust == SL_TRUST_REVOKED && sl_journal_counts_part(&e, true))
+        if (e.trust != SL_TRUST_YES && sl_journal_counts_part(&e, true))
             return true;
     }
     return false;
@@ -122,21 +123,21 @@ static int proofs_of(const struct sl_journal *j, struct link end)
 }
 
 /* The chain that ends the roll, of several the one that most keepers had proved; else the longest;
- * s.to where there is none. Its last part is of that trust. */
-static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_trust trust)
+ * s.to where there is none. Its last part is trusted, or not, as `trusted` says. */
+static size_t choose_end(const struct sl_journal *j, struct span s, bool trusted)
 {
     size_t best = s.to;
 
     for (size_t i = s.to; i > s.from; i--) {
         const struct link l = link_at(s, i - 1);
-        if (l.trust == trust && l.last && is_chain(s, i - 1) &&
+        if ((l.trust == SL_TRUST_YES) == trusted && l.last && is_chain(s, i - 1) &&
             (best == s.to || proofs_of(j, l) > proofs_of(j, link_at(s, best))))
             best = i - 1;
     }
     if (best < s.to)
         return best;
     for (size_t i = s.to; i > s.from; i--)
-        if (link_at(s, i - 1).trust == trust && is_chain(s, i - 1))
+        if ((link_at(s, i - 1).trust == SL_TRUST_YES) == trusted && is_chain(s, i - 1))
             return i - 1;
     return s.to;
 }
@@ -144,7 +145,7 @@ static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_trus
 static sl_rc follow(struct sl_journal *j, struct span s, struct sl_roll *roll, struct sl_err *err)
 {
     struct sl_table *parts = &j->told->parts;
-    size_t i = choose_end(j, s, roll->revoked ? SL_TRUST_REVOKED : SL_TRUST_YES);
+    size_t i = choose_end(j, s, !roll->revoked);
 
     if (i == s.to)
         return SL_OK;
@@ -232,7 +233,7 @@ static sl_rc add_rolls(struct sl_journal *j, bool revoked, struct sl_table *to, 
             const struct link l = link_at(s, s.to);
             if (!sl_id_same(&l.roll, &roll))
                 break;
-            any |= l.trust == SL_TRUST_REVOKED;
+            any |= l.trust != SL_TRUST_YES;
         }
         SL_TRY(sl_journal_sound(j, err));
         if (any)

@@ -31,7 +31,7 @@ static bool is_shut_part(const struct sl_journal_entry *e, bool revoked)
  * revoked itself. */
 static bool takes_up(const struct sl_journal_session *s, bool revoked)
 {
-    return s->goes_on && s->believed && (revoked || s->believed_below > 0);
+    return s->goes_on && (revoked ? !s->convicted : s->believed && s->believed_below > 0);
 }
 
 /* Append the session's parts below `below`, in their order. *revoked: one of them is. */
@@ -46,7 +46,7 @@ static sl_rc add_parts(struct sl_journal *j, size_t session, uint64_t below, str
         SL_TRY(sl_table_add_number(&j->told->parts, e.index, err));
         roll->part_count++;
         roll->packs += e.pack_count;
-        *revoked |= e.trust == SL_TRUST_REVOKED;
+        *revoked |= e.trust != SL_TRUST_YES;
     }
     return SL_OK;
 }

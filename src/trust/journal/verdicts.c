@@ -6,12 +6,12 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/decisions.h"
 #include "journal/internal.h"
 
 static bool may_count(const struct sl_journal_entry *e)
 {
-    return e->kind == SL_ENTRY_VERDICT &&
-           (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_REVOKED);
+    return e->kind == SL_ENTRY_VERDICT && (e->trust == SL_TRUST_YES || sl_decision_applies(e));
 }
 
 static int by_last_part(const void *a, const void *b, void *nobody)
@@ -60,8 +60,7 @@ static bool speaks_of(const struct sl_journal *j, const struct verdict *v,
     const struct sl_journal_entry last = sl_roll_part(j, roll, roll->part_count - 1);
     const struct sl_verdict_care *said = &v->said;
 
-    return (v->entry.trust == SL_TRUST_YES ||
-            (roll->revoked && v->entry.trust == SL_TRUST_REVOKED)) &&
+    return (v->entry.trust == SL_TRUST_YES || (roll->revoked && sl_decision_applies(&v->entry))) &&
            said->parts == roll->part_count && said->packs == roll->packs &&
            (roll->locker < 0 || sl_id_same(&said->roll, &roll->id)) &&
            sl_journal_same_key(sl_session_at(j, v->entry.session).explained.author,
