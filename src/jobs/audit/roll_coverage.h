@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Records at which keepers a roll has ever been read back (REPAIR-10). A keeper's round says nothing
- * about a roll that arrived after the round began. Whether a copy was found damaged is recorded
- * separately (transfer/findings.h). In each set, bit i is keeper i.
+ * Records at which keepers a roll has ever been read back (REPAIR-10). A keeper's round says
+ * nothing about a roll that arrived after the round began. Whether a copy was found damaged is
+ * recorded separately (transfer/findings.h). In each set, bit i is keeper i.
  */
 #pragma once
 

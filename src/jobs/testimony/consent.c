@@ -255,7 +255,7 @@ sl_rc sl_consent_decided(const struct sl_told_all *all, const struct sl_account 
     return sl_fail_kind(
         err,
         sl_fail(err, SL_E_REFUSED,
-                _("testimony %.12s cannot be exported: '%s' withdrew consent, with a key that is "
+                _("testimony %.12s is held back: '%s' withdrew consent, with a key that is "
                   "no longer trusted\n"
                   "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
                   "kit believe %s\n"

@@ -117,10 +117,13 @@ static sl_rc choose_allowed(struct exporting *e, struct sl_err *err)
         else
             sl_tell(e->sl, SL_SAY_WARNING, "%s", why.text);
     }
-    if (first != NULL && e->count == 0)
-        return check_decided(e, first, err);
-    if (first != NULL && check_decided(e, first, &why) != SL_OK)
-        sl_tell(e->sl, SL_SAY_WARNING, "%s", why.text);
+    if (first == NULL || check_decided(e, first, &why) == SL_OK)
+        return SL_OK;
+    if (e->count == 0)
+        return sl_fail_kind(
+            err, sl_fail(err, SL_E_REFUSED, _("nothing can be exported yet: %s"), why.text),
+            "undecided");
+    sl_tell(e->sl, SL_SAY_WARNING, "%s", why.text);
     return SL_OK;
 }
 

@@ -241,6 +241,10 @@ static sl_rc run(struct sl_cli *c, const struct sl_repair *job, struct sl_err *e
     if (r.health.level == SL_HEALTH_GOOD)
         return rc;
     sl_cli_health_text(c, &r.health, &r.detail, line, sizeof line);
+    if (strlen(line) >= sizeof err->text) { /* keep the command; warnings have named the keepers */
+        r.detail.unreachable_count = 0;
+        sl_cli_health_text(c, &r.health, &r.detail, line, sizeof line);
+    }
     if (prints)
         sl_cli_printed(&c->out, line);
     return sl_fail(err, rc, "%s", line);

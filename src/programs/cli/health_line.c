@@ -133,23 +133,22 @@ static void command_of(const struct sl_cli *c, const struct sl_health *h,
     else if (h->next == SL_STEP_DECIDE)
         sl_cli_command(c, h->restorable ? "kit believe " : "kit believe --reject ", d->entry, ret);
     else if (h->next == SL_STEP_ADD_KEEPER ||
-             (h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_STORAGE))
+             (h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_STORAGE && h->restorable))
         sl_cli_command(c, "keeper add ", "NAME=PLACE", ret);
 }
 
 static void advise_on_obstacle(struct line l, const struct sl_health_detail *d, const char *keeper,
                                const char *command)
 {
-    if (d->obstacle == SL_OBSTACLE_STORAGE)
-        append(l,
-               _("; keeper '%s' could not store anything. Next: give it free space and write "
-                 "access before you repair again, or have the administrator add a keeper: %s"),
-               keeper, command);
-    else
-        append(l,
-               _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
-                 "repair it, and verify here afterwards"),
-               keeper);
+    append(l,
+           d->obstacle == SL_OBSTACLE_STORAGE
+               ? _("; keeper '%s' could not store anything. Next: give it free space and write "
+                   "access before you repair again")
+               : _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
+                   "repair it, and verify here afterwards"),
+           keeper);
+    if (command[0] != '\0')
+        append(l, _(", or have the administrator add a keeper: %s"), command);
 }
 
 static void advise_decision(struct line l, const struct sl_health *h, const char *command)
