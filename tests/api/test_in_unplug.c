@@ -336,6 +336,19 @@ static void card_that_is_not_the_same__withholds_the_verdict_here_and_in_check(v
     }
 }
 
+/* MISREAD-2, MISREAD-4 */
+static void card_that_differs__marks_its_roll_until_a_later_reading_agrees(void)
+{
+    desk_reset();
+    desk.user.returning = card_returns_with_one_bit_changed;
+    CHECK_EQ(desk_offload("A001"), SL_E_UNSAFE);
+    CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("card-differs"));
+    card_returns_with_one_bit_changed(CARD);
+    desk.user.returning = NULL;
+    CHECK_EQ(desk_offload("A001"), SL_OK);
+    CHECK_EQ(desk_check("A001~1", false, false), SL_OK);
+}
+
 /* The card has been read by the time that the last keeper is. */
 static int camera_records_meanwhile(struct machine *m, struct disk *d, enum fault_call call)
 {
@@ -582,6 +595,7 @@ int main(void)
         CASE(disk_that_returns_damaged__withholds_the_verdict_until_the_card_is_sent_again),
         CASE(cable_that_slips_during_the_read_back__is_asked_for_again),
         CASE(files_of_earlier_rolls__are_sent_and_read_back_again),
+        CASE(card_that_differs__marks_its_roll_until_a_later_reading_agrees),
         CASE(card_that_is_not_the_same__withholds_the_verdict_here_and_in_check),
         CASE(card_that_changes_while_the_disks_are_read__withholds_the_verdict),
         CASE(card_that_only_the_system_touched__is_the_same),

@@ -2,5 +2,5 @@
 # How care is asked for, and what a raid leaves it: tests/story/9*.sh.
 unit_tests = ['check', 'entry_round', 'fill', 'qualification']
 tsan_tests = unit_tests
-unit_tests += ['findings', 'health']
-unfilled = ['check', 'entry_round', 'fill', 'findings', 'qualification']
+unit_tests += ['findings', 'health', 'misread']
+unfilled = ['check', 'entry_round', 'fill', 'findings', 'misread', 'qualification']

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fuzz target: the bodies of entries: founding, opened, closed, author, verdict, qualification,
- * checkpoint. What is believed is written back the same.
+ * misread mark, checkpoint. What is believed is written back the same.
  */
 #include <stdlib.h>
 #include <string.h>
 
+#include "format/misread.h"
 #include "format/setup.h"
 #include "fuzz/fuzz.h"
 
@@ -25,6 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_closed closed;
     struct sl_author author;
     struct sl_checkpoint checkpoint;
+    struct sl_misread_mark mark;
     struct sl_verdict_care verdict;
     struct sl_qualification qualification;
     struct sl_err err;
@@ -37,6 +39,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         must_be(in, &back, sl_closed_write(&closed, &back, &err));
     if (sl_author_read(in, &author, &err) == SL_OK)
         must_be(in, &back, sl_author_write(&author, &back, &err));
+    if (sl_misread_mark_read(in, &mark, &err) == SL_OK)
+        must_be(in, &back, sl_misread_mark_write(&mark, &back, &err));
     if (sl_verdict_care_read(in, &verdict, &err) == SL_OK)
         must_be(in, &back, sl_verdict_care_write(&verdict, &back, &err));
     if (sl_qualification_read(in, &qualification, &err) == SL_OK)

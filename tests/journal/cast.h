@@ -8,6 +8,7 @@
 #include "format/control_bodies.h"
 #include "format/decision.h"
 #include "format/field_writer.h"
+#include "format/misread.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
 #include "format/timestamps.h"
@@ -277,6 +278,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     case SL_ENTRY_KEEPER: return sl_keeper_deed_write(&keeper, out, NULL);
     case SL_ENTRY_MOVED: return sl_moved_deed_write(&keeper, out, NULL);
     case SL_ENTRY_RIGHT: return sl_right_deed_write(&right, out, NULL);
+    case SL_ENTRY_MISREAD: return sl_misread_mark_write(&(struct sl_misread_mark){ 0 }, out, NULL);
     case SL_ENTRY_VERDICT: return sl_verdict_care_write(&verdict, out, NULL);
     case SL_ENTRY_QUALIFICATION: return sl_qualification_write(&qualification, out, NULL);
     case SL_ENTRY_ORDER: return cast_order(c, &order, out);

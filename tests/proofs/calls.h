@@ -10,6 +10,7 @@
 #include "format/decision.h"
 #include "format/internal.h"
 #include "format/keep_protocol.h"
+#include "format/misread.h"
 #include "format/pack_header.h"
 #include "format/part.h"
 #include "format/signing_bodies.h"
@@ -28,6 +29,7 @@
 DECODER(sl_opened_read, struct sl_opened)
 DECODER(sl_closed_read, struct sl_closed)
 DECODER(sl_author_read, struct sl_author)
+DECODER(sl_misread_mark_read, struct sl_misread_mark)
 DECODER(sl_verdict_care_read, struct sl_verdict_care)
 DECODER(sl_qualification_read, struct sl_qualification)
 DECODER(sl_checkpoint_read, struct sl_checkpoint)

@@ -142,6 +142,7 @@ static void name_roll(const struct care *c, const struct sl_roll *roll, struct s
     ret->bytes = roll->bytes;
     ret->readable = roll->locker >= 0;
     ret->whole = roll->whole;
+    ret->misread = roll->misread;
     ret->packs = sl_care_wanted(c);
     if (ret->readable)
         (void)snprintf(ret->locker, sizeof ret->locker, "%s", v->lockers[roll->locker].alias);

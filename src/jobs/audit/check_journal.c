@@ -13,7 +13,7 @@
 #include "home/lost_keepers.h"
 #include "journal/remembered.h"
 
-/* The check of a roll has just read every entry of these sessions. */
+/* The check of a roll reads every entry of these sessions. */
 static sl_rc mark_rolls(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
 {
     SL_TRY(sl_table_grow(ret, j->session_count, err));

@@ -104,6 +104,11 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
 
     if (roll->revoked)
         sl_facts_know(f, SL_WHY_REVOKED);
+    if (roll->misread)
+        sl_facts_tell(f, SL_WHY_CARD_DIFFERS,
+                      _("this roll is misread: the card gave different data when it was read "
+                        "again; unless a later roll of the card is safe, offload the card with "
+                        "another reader"));
     if (!roll->has_verdict)
         sl_facts_know(f, SL_WHY_UNSAID);
     else if (f->source == SL_SOURCE_PROXIES)

@@ -103,7 +103,7 @@ static void tell_begun(const struct care *c, const struct sl_roll *roll, struct 
 
 static bool is_later(const struct sl_roll *r, const struct sl_roll *than, size_t len)
 {
-    return r->whole && r->claimed >= than->claimed && r->index != than->index &&
+    return r->whole && !r->misread && r->claimed >= than->claimed && r->index != than->index &&
            !sl_id_same(&r->id, &than->id) && is_namesake(than, len, r);
 }
 

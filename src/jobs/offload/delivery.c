@@ -233,6 +233,8 @@ static sl_rc save_state(struct offload *o, const struct sl_entry_out *entry, str
         SL_TRY(sl_checksum_note(o, i, SL_OBJECT_SLIP, entry->number, &bytes, 1, err));
     }
     SL_TRY(sl_checksums_save(o, err));
+    if (o->misread_pending) /* after a kill, the old state reveals the difference again */
+        return SL_OK;
     return sl_state_save(o->place, &o->state, slips, entry->count, err);
 }
 
@@ -294,6 +296,17 @@ sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *er
     SL_TRY(sl_state_add_session(&o->state, &o->session->names, err));
     SL_TRY(sl_checksum_note_session(o, err));
     return open_with_bundle(o, &body, err);
+}
+
+sl_rc sl_offload_write_misread(struct offload *o, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
+
+    if (!o->misread_pending)
+        return SL_OK;
+    SL_TRY(sl_misread_mark_write(&o->misread, &body, err));
+    o->misread_pending = false;
+    return say(o, SL_ENTRY_MISREAD, &body, err);
 }
 
 /* BODY-23: it is the entry before the verdict, and durable before that is written. */
@@ -431,6 +444,7 @@ static sl_rc write_part(struct offload *o, struct part_plan *p, struct sl_err *e
     o->state.referred_files = p->referred_files;
     o->state.referred_bytes = p->referred_bytes;
     o->state.whole = p->last;
+    SL_TRY(sl_misread_note_gaps(o, err));
     SL_TRY(save_state(o, &entry, err));
     o->kept_bytes = p->bytes + p->offset;
     return sl_offload_send_entry(o, &entry, err);

@@ -20,6 +20,7 @@
 #include "clear/clear.h"
 #include "crypto/aead.h"
 #include "format/manifest.h"
+#include "format/misread.h"
 #include "home/state.h"
 #include "journal/write.h"
 #include "keeper/failure_domains.h"
@@ -162,7 +163,9 @@ struct offload {
     struct rescue rescue;
     struct lists lists;
     struct reports reports;
-    struct unplug *unplug; /* NULL unless this is a guided offload */
+    struct unplug *unplug;          /* NULL unless this is a guided offload */
+    struct sl_misread_mark misread; /* valid if `misread_pending`: its entry is not written yet */
+    bool misread_pending;
     struct sl_writing *session;
     struct sl_state_place *place;
     struct sl_roll_state state;
@@ -368,6 +371,8 @@ void sl_offload_drop_plans(struct offload *o);
 /* Writes this machine's findings about the roll as a verdict entry. Call this after confirming that
  * the card is unchanged. */
 void sl_offload_say_verdict(struct offload *o);
+/* Writes the pending mark of a misread roll, if there is one. */
+sl_rc sl_offload_write_misread(struct offload *o, struct sl_err *err);
 /* Write the entries that begin and end a session. */
 sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *err);
 void sl_offload_close_session(struct offload *o);
@@ -393,6 +398,15 @@ sl_rc sl_begun_find(struct offload *o, struct left *ret, struct sl_err *err);
 sl_rc sl_begun_see(struct offload *o, const struct left *left, bool *fits, struct sl_err *err);
 /* Presents the card as it is, for a new roll. */
 sl_rc sl_begun_forget(struct offload *o, struct sl_err *err);
+
+/* misread.c */
+/* Prepares the mark for the roll in the state. */
+void sl_misread_found(struct offload *o);
+/* Call this when the card's digest differs from that of an earlier run. Prepares the mark, unless
+ * the difference has another explanation. */
+void sl_misread_found_on_resume(struct offload *o);
+/* Remembers if the card had unreadable areas. Call this before the state of a part is saved. */
+sl_rc sl_misread_note_gaps(struct offload *o, struct sl_err *err);
 
 /* resume.c */
 sl_rc sl_offload_resume(struct offload *o, bool *found, struct sl_err *err);

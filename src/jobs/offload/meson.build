@@ -11,6 +11,7 @@ sources = files(
   'memory.c',
   'mhl_exceptions.c',
   'mhl_manifests.c',
+  'misread.c',
   'offload.c',
   'part.c',
   'progress.c',

@@ -196,6 +196,7 @@ static sl_rc start_lanes(struct offload *o, struct sl_err *err)
 static sl_rc run_line(struct offload *o, bool goes_on, struct sl_err *err)
 {
     SL_TRY(sl_offload_open_session(o, goes_on, err));
+    SL_TRY(sl_offload_write_misread(o, err));
     SL_TRY(sl_part_begin(o, err));
     if (o->reader.in_file)
         sl_reader_go_on(o);
@@ -265,7 +266,10 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     sl_sending_free(SL_TAKE(o->sending));
     SL_TRY(sl_unplug_steps(o, err));
     SL_TRY(sl_looks_at_keepers(o, true, err));
-    return start_lanes(o, err);
+    SL_TRY(start_lanes(o, err));
+    if (o->unplug->other_data && o->unplug->card != CARD_SAME)
+        sl_misread_found(o);
+    return sl_offload_write_misread(o, err);
 }
 
 /* What this machine can say of the roll, once keepers were given all that they took; then the

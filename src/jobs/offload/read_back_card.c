@@ -70,6 +70,9 @@ static sl_rc open_same(const struct offload *o, const char *path, struct sl_card
         sl_card_read_less(card);
     SL_TRY(sl_card_identify(card, NULL, &now, err));
     const bool same = memcmp(now.card, o->identity.card, sizeof now.card) == 0;
+    if (!same && strcmp(path, o->unplug->card_path) == 0 &&
+        memcmp(now.walk, o->identity.walk, sizeof now.walk) == 0)
+        o->unplug->other_data = true;
     /* FAT has no time zone, so all times may have shifted since the roll was started. */
     sl_card_see_as(card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.clock_s), false);
     sl_wipe(&now, sizeof now);
@@ -161,7 +164,8 @@ static sl_rc compare_card(struct offload *o, struct sl_card_item *item, struct s
         sl_digest_card_item(digest, item, o->state.steady, content);
     }
     sl_reader_digest_now(digest, 0, none, all);
-    if (memcmp(all, o->state.digest, sizeof all) == 0)
+    o->unplug->other_data = memcmp(all, o->state.digest, sizeof all) != 0;
+    if (!o->unplug->other_data)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
                    _("the card gave different data when it was read again: it is another card, or "

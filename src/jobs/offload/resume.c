@@ -271,11 +271,13 @@ static sl_rc go_on(struct offload *o, const struct left *left, bool *goes_on, st
                             _("this run or an earlier one could not read the card's checksum "
                               "manifest (MHL): the offload starts again from the beginning"),
                             err);
-    if (!*goes_on)
+    if (!*goes_on) {
+        sl_misread_found_on_resume(o);
         return start_afresh(o,
                             _("the card differs from the data that an earlier run sent: the "
                               "offload starts again from the beginning"),
                             err);
+    }
     if (o->state.next_part == 0) /* an older home put back may have gone on elsewhere already */
         sl_id_draw(&o->state.roll);
     SL_TRY(sl_account_save_owed(o, err));

@@ -38,6 +38,7 @@ struct unplug {
     uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded by the offload's mutex */
     bool folder;                     /* the user said that the source is not a card */
     bool seeks_card;                 /* it is looked for under other drive letters (SAFE-28) */
+    bool other_data; /* the card returned with the same listing, but with different content */
     bool gave_up;
     bool finished; /* no more keepers can come to count */
     bool not_ejected;

@@ -16,6 +16,7 @@ sources = files(
   'manifest_line.c',
   'manifest_read.c',
   'manifest_write.c',
+  'misread.c',
   'object_name.c',
   'pack_header.c',
   'part.c',

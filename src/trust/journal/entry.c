@@ -86,6 +86,7 @@ static size_t bytes_of(uint32_t kind, const union entry_row *row)
     switch (kind) {
     case SL_ENTRY_PART:
         return offsetof(struct sl_part_says, body.roll_name) + strlen(row->part.body.roll_name);
+    case SL_ENTRY_MISREAD: return sizeof row->misread;
     case SL_ENTRY_VERDICT: return sizeof row->verdict;
     case SL_ENTRY_QUALIFICATION: return sizeof row->qualification;
     case SL_ENTRY_OPENED:

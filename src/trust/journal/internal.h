@@ -5,6 +5,7 @@
  */
 #pragma once
 
+#include "format/misread.h"
 #include "home/scratch.h"
 #include "journal/authority.h"
 #include "journal/cache.h"
@@ -188,6 +189,10 @@ union entry_row {
         struct entry_link link;
         struct sl_qualification said;
     } qualification;
+    struct {
+        struct entry_link link;
+        struct sl_misread_mark mark;
+    } misread;
 };
 
 struct entry_read { /* a parsed entry, before it is added to the journal */
@@ -331,6 +336,8 @@ bool sl_journal_verdict_on(const struct sl_journal *j, const uint8_t part[SL_SHA
                            size_t at, struct verdict *ret);
 /* Fills in the roll's verdict fields. Returns the verdict that counts, or zeros. */
 struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll);
+/* Sets `misread` and `successor` of all rolls, once they are listed (misread_rolls.c). */
+sl_rc sl_journal_mark_misread(struct sl_journal *j, struct sl_err *err);
 
 /* For each session, stores 1 + the session whose roll of proxy clips it continues, or 0. This
  * applies only to rolls that this home cannot read. *ret must be an empty table of numbers

@@ -19,6 +19,7 @@ sources = files(
   'fetch_ahead.c',
   'fetch_entry.c',
   'fetch_parts.c',
+  'misread_rolls.c',
   'suspect_names.c',
   'flood_limit.c',
   'flood_skipped.c',

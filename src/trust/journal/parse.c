@@ -223,6 +223,11 @@ static sl_rc read_verdict(struct reading *r, struct sl_err *err)
     return SL_OK;
 }
 
+static sl_rc read_misread(struct reading *r, struct sl_err *err)
+{
+    return sl_misread_mark_read(r->care, &r->row->misread.mark, err);
+}
+
 static sl_rc read_qualification(struct reading *r, struct sl_err *err)
 {
     return sl_qualification_read(r->care, &r->row->qualification.said, err);
@@ -544,6 +549,7 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_ACCEPTED] = read_accepted,
         [SL_ENTRY_REVOKED] = read_revoked,
         [SL_ENTRY_VERDICT] = read_verdict,
+        [SL_ENTRY_MISREAD] = read_misread,
         [SL_ENTRY_VOICE] = read_voice,
         [SL_ENTRY_TEXT] = read_text,
         [SL_ENTRY_SAID] = read_said,

@@ -306,7 +306,7 @@ sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err)
         SL_TRY(sl_journal_make_shut(j, true, err));
     }
     sl_table_clear(&j->told->verdicts);
-    return SL_OK;
+    return sl_journal_mark_misread(j, err);
 }
 
 sl_rc sl_journal_sift_rolls(struct sl_journal *j, sl_roll_stays *stays, void *who,
@@ -390,6 +390,9 @@ static bool find(const struct sl_journal *j, size_t from, size_t to, int locker,
 bool sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name,
                      struct sl_roll *ret)
 {
+    if (name.len > 2 && memchr(name.at, '~', name.len) == name.at + name.len - 2 &&
+        name.at[name.len - 1] == '1')
+        name.len -= 2;
     return find(j, 0, j->roll_count, locker, name, ret) ||
            find(j, sl_journal_believed_rolls(j), sl_journal_all_rolls(j), locker, name, ret);
 }

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Encodes and decodes the entry that marks a roll as misread.
+ */
+#include "format/misread.h"
+
+#include "base/message.h"
+#include "format/internal.h"
+
+#define MAGIC "SLMISRD\n"
+
+sl_rc sl_misread_mark_write(const struct sl_misread_mark *m, struct sl_buf *out, struct sl_err *err)
+{
+    struct sl_pen p = sl_pen_to(out, err);
+
+    sl_pen_stamp(&p, MAGIC);
+    sl_pen_bytes(&p, m->roll.bytes, sizeof m->roll.bytes);
+    sl_pen_bytes(&p, m->last_part, sizeof m->last_part);
+    return sl_pen_done(&p);
+}
+
+/* MISREAD-1 */
+sl_rc sl_misread_mark_read(struct sl_view in, struct sl_misread_mark *ret, struct sl_err *err)
+{
+    const char *what = _("the journal entry that marks a roll as misread");
+    struct sl_cur c = sl_cur_over(in);
+    struct sl_misread_mark m = { 0 };
+
+    SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
+    sl_cur_copy(&c, m.roll.bytes, sizeof m.roll.bytes);
+    sl_cur_copy(&c, m.last_part, sizeof m.last_part);
+    SL_TRY(sl_cur_end(&c, what, err));
+    *ret = m;
+    return SL_OK;
+}
