@@ -13,6 +13,7 @@
 #include "restore/internal.h"
 #include "restore/record_damage.h"
 #include "transfer/fetch_salvage.h"
+#include "transfer/fetch_spool.h"
 
 struct opening {
     struct restore *r;
@@ -328,6 +329,19 @@ static sl_rc open_gathered(struct opening *a, struct sl_err *err)
     return rc;
 }
 
+static sl_rc add_spooled(struct opening *a, struct sl_err *err)
+{
+    const struct sl_restore_in *in = a->r->in;
+    struct cargo *c = a->cargo;
+
+    if (c->got.count >= a->plan->need || in->home == NULL || in->whole_shards_only)
+        return SL_OK;
+    SL_TRY(sl_gather_from_spool(in->home, in->vault, &a->pack, &c->got, err));
+    c->spooled = c->got.more > 0;
+    a->spends &= !c->spooled; /* only the gatherer's own pages can be dropped */
+    return SL_OK;
+}
+
 static sl_rc open_whole(struct opening *a, struct sl_err *err)
 {
     struct cargo *c = a->cargo;
@@ -341,6 +355,8 @@ static sl_rc open_whole(struct opening *a, struct sl_err *err)
     keep_said(&c->got, before);
     if (rc == SL_OK)
         rc = take_content(a->r, c, a->line, err);
+    if (rc == SL_OK)
+        rc = add_spooled(a, err);
     if (rc == SL_OK)
         rc = open_gathered(a, err);
     /* Shards that were used up are fetched again first, by the caller. */
@@ -366,6 +382,7 @@ sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *
     a.pack.turn = line != NULL ? c->stop : r->landed;
 
     c->misfits = c->salvaged = 0;
+    c->spooled = false;
     c->got = (struct sl_gathered){ 0 };
     if (r->lean)
         sl_restore_forget_contents(r);
@@ -384,6 +401,7 @@ sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *
 void sl_fetch_tell(struct restore *r, const struct cargo *c)
 {
     r->salvaged |= c->salvaged;
+    r->spooled |= c->spooled;
     for (size_t i = 0; i < r->in->vault->keeper_count; i++) {
         struct sl_keeper_report *k = &r->ret->keepers[i];
         const struct sl_said *said = &c->got.said[i];

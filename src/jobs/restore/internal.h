@@ -131,6 +131,7 @@ struct cargo {
     /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
     uint32_t misfits;
     uint32_t salvaged; /* keepers with a damaged shard, if the pack was pieced together */
+    bool spooled;      /* a shard came from this key folder's spool */
 };
 
 struct lacking { /* shards missing from a keeper's list */
@@ -171,6 +172,7 @@ struct restore {
 
     uint64_t missing[SL_KEEPERS_MAX]; /* shards that each keeper did not return */
     uint32_t salvaged;                /* as in a cargo, for all packs so far */
+    bool spooled;                     /* likewise */
     struct lacking lacking[SL_KEEPERS_MAX];
     struct sl_crew *lookers; /* threads that fill `lacking` while packs are fetched */
     bool looked;

@@ -373,6 +373,11 @@ void sl_restore_clear(struct restore **owner)
     sl_gather_free(r->gather);
     if (r->eager)
         sl_fetch_tell_salvaged(r);
+    if (r->eager && r->spooled)
+        r->in->voice->say(r->in->voice->who, SL_SAY_WARNING,
+                          _("some data was read from this key folder's spool: the reachable "
+                            "keepers do not have enough of it\n"
+                            "  connect the keepers, and run: safelight send"));
 
     sl_findings_save_or_warn(r->in->journal->findings);
     drop_files(r);
@@ -483,7 +488,7 @@ static void tell_namesakes_in(const struct restore *r, int locker, bool wanted)
             continue;
         }
         const struct sl_roll other = sl_roll_at(j, i);
-        if (i != roll->index && other.whole && other.locker == locker &&
+        if (i != roll->index && other.whole && !other.misread && other.locker == locker &&
             (sl_journal_one_name(&other, roll) || sl_journal_same_in_replacement(j, roll, &other)))
             tell_namesake(r, &other, wanted);
     }

@@ -2,6 +2,7 @@
 sources = files(
   'fetch.c',
   'fetch_salvage.c',
+  'fetch_spool.c',
   'fetch_workers.c',
   'findings.c',
   'findings_format.c',

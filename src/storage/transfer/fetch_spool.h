@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Completes a pack with shards that are still in this key folder's spool.
+ */
+#pragma once
+
+#include "transfer/fetch.h"
+
+/* Adds shards with valid tags to *got, until it has k. No keeper is credited with them. A shard
+ * that the spool cannot give is skipped. Callable from any thread. */
+sl_rc sl_gather_from_spool(struct sl_home *home, const struct sl_vault *v,
+                           const struct sl_pack_at *pack, struct sl_gathered *got,
+                           struct sl_err *err);
