@@ -185,6 +185,18 @@ async function openRoll(roll) {
 }
 
 /** @param {Told} roll */
+function misreadView(roll) {
+    const number = roll.name.includes("~") ? "" : "~1";
+    const copy = { ...roll, path: roll.path + number, name: roll.name + number };
+    return make("div box", { id: "misread" },
+        heading(_("This copy differs from its card.")),
+        big(roll.good_roll ? say(_("Use the roll %s."), roll.good_roll)
+            : _("Ask the crew to back up the card again, with another card reader.")),
+        button("save-misread", _("Save this copy anyway"),
+            () => aside(saveRoll(copy, watching.key))));
+}
+
+/** @param {Told} roll */
 function rollView(roll) {
     const playing = watching.playing;
     const title = [heading([named(roll.name), playing && [APART, named(playing.clip.name)]]),
@@ -195,6 +207,8 @@ function rollView(roll) {
             heading(_("This roll was written with a revoked kit.")),
             big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
             soft(_("To see how to trust this roll anyway, run in a terminal: safelight status")))];
+    if (roll.misread)
+        return [title, misreadView(roll)];
     if (watching.files === undefined)
         return [title, big(_("One moment."))];
     const film = watching.files.filter((/** @type {Told} */ file) =>
@@ -289,7 +303,8 @@ function lockerShelf(locker) {
                 type: "button", "data-does": "roll-" + roll.name, onclick: () => openRoll(roll),
                 "aria-pressed": String(watching.roll === roll),
             }, named(roll.name),
-            make("span", {}, roll.revoked ? _("revoked") : amount(roll.bytes))))];
+            make("span", {}, roll.revoked ? _("revoked")
+                : roll.misread ? _("misread") : amount(roll.bytes))))];
 }
 
 /** Saves that take files from many rolls. */

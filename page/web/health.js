@@ -116,6 +116,7 @@ function holdingRow(roll, keepers) {
     const note = roll.health.given_up ? _("given up") : notes[roll.health.level];
     return make("tr", {}, make("th", { scope: "row" },
         named(roll.readable ? roll.locker + "/" + roll.roll : roll.number),
+        roll.misread && make("span", {}, _("misread")),
         note && make("span", {}, note)),
     keepers.map((keeper, place) => !keeper.lost && holdingCell(roll, keeper, place)));
 }

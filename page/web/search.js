@@ -69,7 +69,7 @@ function searchView(found) {
         make("div clips results", {}, all.slice(0, RESULTS_SHOWN).map((one) => make("button", {
             type: "button", "data-does": "result", onclick: () => openResult(one),
         }, named(one.name), make("span", {}, named(nameOf(one.path.split("/")[1])), APART,
-            amount(one.bytes))))),
+            one.misread ? _("misread") : amount(one.bytes))))),
         all.length > RESULTS_SHOWN && soft(say(
             _("Only the first %s are shown. Type more of the name."), RESULTS_SHOWN))];
 }

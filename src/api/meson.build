@@ -37,6 +37,7 @@ sources = files(
   'report_day.c',
   'report_set.c',
   'restore.c',
+  'restore_advice.c',
   'same_card.c',
   'scrub.c',
   'seal.c',

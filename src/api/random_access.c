@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "home/scratch.h"
 #include "restore/reader.h"
+#include "select/misread.h"
 
 #define PAUSE_NS UINT64_C(10000000000) /* between two messages of what could not be read */
 
@@ -26,6 +27,7 @@ static sl_rc begin(struct sl *sl, const struct sl_look_job *job, struct sl_look 
 {
     SL_TRY(sl_vault_open(sl, &job->at, &l->open, err));
     SL_TRY(sl_vault_journal(sl, &l->open, false, &l->journal, err));
+    SL_TRY(sl_misread_withhold_all(sl, &l->open, l->journal, err));
     const struct sl_looking_in in = { .os = sl_os_of(sl),
                                       .voice = &l->open.voice,
                                       .vault = l->open.vault,

@@ -149,6 +149,15 @@ sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t numbe
     return SL_OK;
 }
 
+sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t number, bool *ret,
+                             struct sl_err *err)
+{
+    if (number >= rolls->status->roll_count + rolls->status->revoked_count)
+        return no_such_roll(number, err);
+    *ret = sl_roll_at(rolls->journal, number).misread;
+    return sl_journal_sound(rolls->journal, err);
+}
+
 const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls)
 {
     return rolls->journal != NULL ? &rolls->health : NULL;

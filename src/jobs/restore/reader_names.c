@@ -243,9 +243,12 @@ static sl_rc find_roll(const struct sl_looking *l, int locker, struct sl_view na
     const struct sl_view given = sl_view_until(&rest, '~');
     const size_t end = sl_journal_seek_roll(j, locker, given, true);
 
-    for (size_t i = sl_journal_seek_roll(j, locker, given, false); i < end; i++)
-        if (sl_view_is(name, sl_roll_at(j, i).name))
+    for (size_t i = sl_journal_seek_roll(j, locker, given, false); i < end; i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        const bool needs_number = roll.withheld && sl_view_is(given, roll.name);
+        if (needs_number ? sl_view_is(rest, "1") : sl_view_is(name, roll.name))
             return show_roll(l, i, ret, err);
+    }
     return sl_journal_unless_lost(j, missing(err), err);
 }
 
@@ -259,6 +262,8 @@ static sl_rc name_rolls(const struct sl_looking *l, int locker, uint64_t from, s
 
     SL_TRY(sl_journal_sound(j, err));
     for (; from < end - first; from++) {
+        if (sl_roll_at(j, first + from).withheld) /* an editing program must not relink to it */
+            continue;
         SL_TRY(show_roll(l, first + from, &thing, err));
         if (!each(who, from, &thing))
             break;

@@ -194,7 +194,7 @@ enum sl_used_reason sl_clip_choose(struct sl_clip_match *m, enum sl_used_kind ki
         }
     }
     if (awaits_original(m, best))
-        return SL_USED_NOT_UPLOADED;
+        return m->index->has_loss ? SL_USED_NOT_STORED : SL_USED_NOT_UPLOADED;
     if (clips > 1)
         return SL_USED_SEVERAL;
     if (clips == 1)

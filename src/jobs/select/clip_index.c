@@ -178,8 +178,14 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_vault_open *o, const st
             return sl_fail(err, rc, "%s", why.text);
         if (rc != SL_OK) /* the readable part may have all that the cut uses */
             sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+        ret->has_loss |= rc != SL_OK && (unsigned)__builtin_popcount(
+                                            one.roll.proved | one.roll.read_back) >= o->vault->need;
         SL_TRY(close_row(&b, err));
     }
+    unsigned away = 0;
+    for (size_t i = 0; i < w->journal->keeper_count; i++)
+        away += w->journal->keepers[i].away ? 1 : 0;
+    ret->has_loss |= away > o->vault->need;
     return sl_roster_settle(&ret->rows, err);
 }
 

@@ -32,6 +32,7 @@ struct sl_clip_index {
     struct sl_roster cards; /* folded names of all rolls, selected or not */
     struct sl_paged data;
     size_t most_words; /* in a file's name */
+    bool has_loss; /* a roll that was uploaded is unreadable, or may be at unreachable keepers */
 };
 
 /* The caller clears *ret, even after a failure. */

@@ -77,7 +77,8 @@ static bool has_all_of(const struct held *all, const struct held *some)
 
 static bool may_be(const struct sl_roll *other, const struct sl_roll *roll)
 {
-    return other->index != roll->index && other->whole && sl_journal_one_name(other, roll);
+    return other->index != roll->index && other->whole && !other->misread &&
+           sl_journal_one_name(other, roll);
 }
 
 sl_rc sl_vault_whole_roll(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,

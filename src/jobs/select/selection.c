@@ -13,6 +13,7 @@
 #include "home/later_lockers.h"
 #include "members/revoked_rolls.h"
 #include "select/find.h"
+#include "select/misread.h"
 #include "select/proxies.h"
 #include "select/whole_roll.h"
 
@@ -204,7 +205,8 @@ static sl_rc want_copies(struct wanting *w, const char *word, const struct sl_va
     struct sl_err why = { 0 };
 
     (void)sl_fail(&why, SL_E_MISSING, _("roll '%s' has no such file or folder"), path->roll->name);
-    if (path->rest.len > 0 && w->open->vault->later[path->locker].depth > 0) {
+    if (path->rest.len > 0 &&
+        (w->open->vault->later[path->locker].depth > 0 || strstr(word, "~1/") != NULL)) {
         char whole[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32]; /* `word` may name the replaced locker */
         (void)snprintf(whole, sizeof whole, "%s/%s/%.*s",
                        w->open->vault->lockers[path->locker].alias, path->roll->name,
@@ -219,6 +221,37 @@ static sl_rc want_copies(struct wanting *w, const char *word, const struct sl_va
         if (roll.locker == path->locker && strcmp(roll.name, path->roll->name) == 0)
             SL_TRY(want_roll(w->ret, &roll, true, err));
     }
+    return SL_OK;
+}
+
+/* Whether the roll's name, which ends before `rest`, was typed as NAME~N. */
+static bool is_numbered(const char *word, struct sl_view rest)
+{
+    const char *at = (const char *)rest.at;
+
+    while (at > word && at[-1] == '/')
+        at--;
+    while (at > word && at[-1] != '/' && at[-1] != '~')
+        at--;
+    return at > word && at[-1] == '~';
+}
+
+/* MISREAD-6 */
+static sl_rc refuse_bare_misread(struct wanting *w, const char *word,
+                                 const struct sl_vault_path *path, struct sl_err *err)
+{
+    struct sl_misread misread;
+    size_t at = 0;
+
+    SL_TRY(sl_misread_assess(w->sl, w->open, w->ret->journal, path->roll, &misread, err));
+    if (!misread.is)
+        return SL_OK;
+    if (!is_numbered(word, path->rest))
+        return sl_misread_refuse(w->sl, w->open, w->ret->journal, path->roll, err);
+    SL_TRY(roll_in(w->ret, path->roll, &at, err));
+    struct sl_wanted_roll r = sl_wanted_at(w->ret, at);
+    r.numbered = true;
+    sl_table_set(&w->ret->rolls, at, &r);
     return SL_OK;
 }
 
@@ -246,6 +279,7 @@ static sl_rc read_path(struct wanting *w, const char *word, struct sl_err *err)
     if (path.roll->revoked && !w->job->revoked)
         return sl_revoked_refuse(w->j, path.roll, err);
     sl_revoked_warn(w->sl, path.roll);
+    SL_TRY(refuse_bare_misread(w, word, &path, err));
     if (w->ret->proxies)
         return want_copies(w, word, &path, err);
     if (path.rest.len == 0)
@@ -378,7 +412,8 @@ static sl_rc take_hits(struct wanting *w, struct namesakes *seen, struct sl_err 
         SL_TRY(sl_paged_copy(&w->hits, at - h.path_bytes, h.path_bytes, &path, err));
         const struct sl_roll roll = roll_of(w, &h);
         SL_TRY(sl_wanted_add(w->ret, &roll, sl_buf_view(&path), &h.is, err));
-        report_namesakes(w, &h, &seen[h.which]);
+        if (!roll.misread)
+            report_namesakes(w, &h, &seen[h.which]);
     }
     return sl_pager_sound(w->hits.pager, err);
 }
@@ -550,6 +585,7 @@ sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_res
         SL_TRY(read_journal(sl, o, job, true, ret, err));
         SL_TRY(read_words(sl, o, job, ret, err));
     }
+    SL_TRY(sl_wanted_drop_misread(sl, o, job->used_in_count > 0, ret, err));
     for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {
         struct sl_wanted_roll r = sl_wanted_at(ret, i);
         if (!r.whole || !r.named)

@@ -19,6 +19,7 @@ struct sl_wanted_roll {
     size_t roll;    /* its index in the journal */
     bool whole;     /* the whole roll is selected, so it has no paths */
     bool named;     /* named by an argument, not just included through its locker */
+    bool numbered;  /* named as NAME~N, so it is delivered even if it is misread */
     bool twin;      /* another locker has a roll with this name, so its folder is "camera/A001" */
     uint32_t group; /* group number of its paths */
     size_t count;   /* number of its paths; without duplicates after sl_wanted_settle() */
@@ -52,6 +53,10 @@ sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_v
                     const struct sl_wanted_path *is, struct sl_err *err);
 /* Add a whole roll to the selection. */
 sl_rc sl_wanted_add_roll(struct sl_wanted *w, const struct sl_roll *roll, struct sl_err *err);
+/* Removes each misread roll whose files are also selected from its good roll, and sets `withheld`
+ * in the others, unless they are `numbered` (selection_misread.c). */
+sl_rc sl_wanted_drop_misread(struct sl *sl, const struct sl_vault_open *o, bool for_cut,
+                             struct sl_wanted *w, struct sl_err *err);
 /* Finish the selection: compute its size, and choose each roll's folder. */
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
                        struct sl_err *err);
@@ -65,7 +70,7 @@ struct sl_wanted_one { /* the selected part of one roll, as input for restore/; 
     /* `under`: its folder inside the destination; NULL: the destination itself */
     struct sl_restore_in in;
     struct sl_roll roll;
-    char path[SL_ROSTER_NAME_MAX + 1], under[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
+    char path[SL_ROSTER_NAME_MAX + 1], under[SL_ALIAS_MAX + 3 + SL_ROLL_NAME_TEXT];
 };
 sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
                     size_t index, struct sl_wanted_one *ret, struct sl_err *err);

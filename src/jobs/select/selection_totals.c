@@ -177,7 +177,8 @@ static sl_rc settle_cards(struct sl_wanted *w, struct sl_err *err)
             if (other.locker != one.locker || strcmp(other.name, one.name) != 0)
                 break;
             const struct sl_wanted_roll later = sl_wanted_at(w, other.index);
-            drop_repeated(w, &r, &later);
+            if (!sl_wanted_roll(w, other.index).withheld)
+                drop_repeated(w, &r, &later);
         }
         sl_table_set(&w->rolls, one.index, &r);
     }
@@ -210,7 +211,8 @@ sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_w
     size_t count = 0;
 
     sl_table_clear(&w->places);
-    SL_TRY(sl_roster_settle(&w->paths, err));
+    if (w->paths.count == 0) /* otherwise sl_wanted_drop_misread() has sorted them */
+        SL_TRY(sl_roster_settle(&w->paths, err));
     for (size_t i = 0; i < w->rolls.count; i++) {
         struct sl_wanted_roll r = sl_wanted_at(w, i);
         r.count = r.whole ? 0 : r.count;
@@ -243,9 +245,10 @@ sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct s
     in->paths = r.count > 1 ? &w->paths : NULL;
     in->path_group = r.group;
     in->path_count = r.count;
-    (void)snprintf(ret->under, sizeof ret->under, "%s%s%s",
+    (void)snprintf(ret->under, sizeof ret->under, "%s%s%s%s",
                    r.twin ? o->vault->lockers[ret->roll.locker].alias : "", r.twin ? "/" : "",
-                   ret->roll.name);
+                   ret->roll.name,
+                   ret->roll.misread && strchr(ret->roll.name, '~') == NULL ? "~1" : "");
     in->under = w->in_folders || w->rolls.count > 1 ? ret->under : NULL;
     in->renames = w->renames;
     in->card_only = w->proxies;

@@ -23,6 +23,7 @@ const char *sl_cli_ls_page(void)
              "\n"
              "A roll written with a revoked key is listed, and marked as untrusted. See\n"
              "restore --revoked, and status, which shows how the administrator can trust it.\n"
+             "A roll marked as misread differs from another reading of its card.\n"
              "\n"
              "  -r, --recursive  list everything under WHAT\n"
              "  -0, --null       print only names, unescaped, each followed by a NUL\n"
@@ -43,10 +44,14 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *line, co
                  line->readable ? sl_amount_of(line->bytes).text : "-",
                  sl_cli_date(line->claimed).text, name, line->number,
                  (unsigned long long)line->files, author.text[0] == '\0' ? "?" : author.text,
-                 line->whole ? "" : _("  incomplete"),
+                 line->misread ? _("  misread")
+                 : line->whole ? ""
+                               : _("  incomplete"),
                  !line->revoked           ? ""
                  : author.text[0] == '\0' ? _("  untrusted: its author is unknown")
                                           : _("  untrusted: written with a revoked key"));
+    if (line->misread && line->good_roll[0] != '\0')
+        sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_show(line->good_roll).text);
 }
 
 static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, struct sl_err *err)
@@ -64,8 +69,8 @@ static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, s
     else if (line->what == SL_LISTED_FOLDER)
         sl_cli_print(o, "%10s  %s  %s/\n", "-", sl_cli_date(line->mtime_s).text, name);
     else
-        sl_cli_print(o, "%10s  %s  %s\n", sl_amount_of(line->bytes).text,
-                     sl_cli_date(line->mtime_s).text, name);
+        sl_cli_print(o, "%10s  %s  %s%s\n", sl_amount_of(line->bytes).text,
+                     sl_cli_date(line->mtime_s).text, name, line->misread ? _("  misread") : "");
     free(name);
     return SL_OK;
 }
@@ -79,8 +84,12 @@ static void write_line(struct sl_json_pen *p, const struct sl_list_line *line)
     sl_json_name(p, "path", "path64",
                  (struct sl_view){ (const uint8_t *)line->path, line->path_bytes });
     /* Whoever takes all that are readable asks `restore` for them: it refuses one that is not
-     * believed. */
-    sl_json_bool(p, "readable", line->readable && !line->revoked);
+     * trusted, or is misread. */
+    sl_json_bool(p, "readable", line->readable && !line->revoked && !line->misread);
+    if (line->misread)
+        sl_json_bool(p, "misread", true);
+    if (line->misread && line->what == SL_LISTED_ROLL)
+        sl_cli_pen_name(p, "good_roll", "good_roll64", line->good_roll);
     if (line->what == SL_LISTED_ROLL) {
         sl_json_bool(p, "whole", line->whole);
         sl_json_bool(p, "revoked", line->revoked);

@@ -203,6 +203,7 @@ struct roll {
     struct sl_status_roll is;
     struct sl_unplugged unplugged;
     struct sl_roll_health health;
+    bool misread;
     bool small_copies; /* the roll of these can be restored from what keepers list */
 };
 
@@ -216,6 +217,7 @@ static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct s
     SL_TRY(sl_status_roll_at(all.rolls, number, &ret->is, err));
     SL_TRY(sl_status_roll_unplugged(all.rolls, number, &ret->unplugged, err));
     SL_TRY(sl_status_roll_health(all.rolls, number, &ret->health, err));
+    SL_TRY(sl_status_roll_misread(all.rolls, number, &ret->misread, err));
     ret->small_copies = false;
     (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
     while (r->readable && ++number < all.s->roll_count) {
@@ -240,7 +242,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         r->number, sl_cli_date(r->claimed).text,
         sl_amount_of(r->at_most > 0 ? r->at_most : r->bytes).text,
         sl_cli_show(r->author[0] != '\0' ? r->author : _("unknown key")).text,
-        r->kept            ? _("kept")
+        roll->misread      ? _("misread")
+        : r->kept          ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
     if (roll->unplugged.card)
@@ -316,10 +319,15 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
               "by adding --reject:\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         struct sl_revoked_roll r;
+        bool misread = false;
+        SL_TRY(sl_status_roll_misread(all.rolls, s->roll_count + i, &misread, err));
         SL_TRY(sl_status_revoked_at(all.rolls, i, &r, err));
         struct sl_cli_shown locker = sl_cli_show(r.is.locker), roll = sl_cli_show(r.is.roll);
         sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r.is.readable ? "/" : "",
-                     roll.text, r.is.whole ? _("complete") : _("incomplete"),
+                     roll.text,
+                     misread      ? _("misread")
+                     : r.is.whole ? _("complete")
+                                  : _("incomplete"),
                      sl_cli_show(r.is.author[0] != '\0' ? r.is.author : _("unknown key")).text,
                      sl_cli_date(r.claimed).text);
         if (r.rejected)
@@ -411,6 +419,8 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_bool(p, "kept", r.is.kept);
         sl_json_u64(p, "said_disks", r.is.said_disks);
         sl_cli_pen_unplugged(p, &r.unplugged);
+        if (r.misread)
+            sl_json_bool(p, "misread", true);
         sl_json_bool(p, "small_copies", r.small_copies);
         sl_cli_roll_health_json(p, &r.health, all.s->keeper_count);
         sl_json_end(p);
@@ -428,8 +438,14 @@ static sl_rc write_revoked(struct sl_json_pen *p, struct shown all, struct sl_er
     for (size_t i = 0;
          i < all.s->revoked_count && (rc = sl_status_revoked_at(all.rolls, i, &r, err)) == SL_OK;
          i++) {
+        bool misread = false;
+        rc = sl_status_roll_misread(all.rolls, all.s->roll_count + i, &misread, err);
+        if (rc != SL_OK)
+            break;
         sl_json_object(p, NULL);
         write_roll(p, &r.is);
+        if (misread)
+            sl_json_bool(p, "misread", true);
         sl_json_i64(p, "claimed", r.claimed);
         sl_json_word(p, "entry", r.entry);
         sl_json_bool(p, "rejected", r.rejected);
