@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight check`: finds the rolls that the user named, and verifies each one at the keepers.
- * A check of all rolls then verifies the rest of the journal.
+ * A check of all rolls first verifies the rest of the journal, because each verdict depends on it.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +19,7 @@
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
 #include "restore/restore.h"
+#include "select/misread.h"
 #include "transfer/spool.h"
 #include "verdict/verdict.h"
 
@@ -123,6 +124,9 @@ static sl_rc understand(const struct sl_care_in *in, const char *word, struct sl
 }
 
 struct checking {
+    struct sl *sl;
+    const struct sl_vault_open *open;
+    struct sl_err journal; /* what is wrong with the entries that belong to no roll */
     const struct sl_care_in *in;
     bool recall;
     const char *word;
@@ -161,15 +165,6 @@ sl_rc sl_vault_recall(const struct sl_care_in *in, const struct sl_roll *roll,
     return sl_care_recall(&knows, roll, ret, err);
 }
 
-/* What this home remembered of a roll that is safe, so as to go on with it, it needs no more. */
-static sl_rc check_one(const struct sl_care_in *in, const struct sl_roll *roll,
-                       struct sl_checked *ret, struct sl_err *err)
-{
-    SL_TRY(sl_care_check(in, roll, ret, err));
-    (void)sl_state_settle(in->home, in->vault, &roll->id, NULL);
-    return SL_OK;
-}
-
 static void note_lacking(struct checking *k)
 {
     for (unsigned i = 0; i < k->one->keeper_count; i++)
@@ -177,7 +172,7 @@ static void note_lacking(struct checking *k)
             k->lacking |= 1u << i;
 }
 
-static void note_bad(struct checking *k, sl_rc rc, const struct sl_err *why)
+static void note_bad(struct checking *k, sl_rc rc)
 {
     const struct sl_checked *one = k->one;
 
@@ -185,7 +180,7 @@ static void note_bad(struct checking *k, sl_rc rc, const struct sl_err *why)
     if (!is_worse(rc, k->worst))
         return;
     k->worst = rc;
-    k->why = *why;
+    (void)sl_fail(&k->why, rc, "%s", one->verdict.sentence);
     (void)snprintf(k->which, sizeof k->which, "%s%s%s", one->readable ? one->locker : "",
                    one->readable ? "/" : "", one->roll);
 }
@@ -196,24 +191,127 @@ static bool is_asked_for(const struct checking *k, const struct sl_roll *roll)
                              : sl_vault_means(k->in->journal, roll, k->word);
 }
 
+static bool has_passed(const struct sl_checked *one)
+{
+    return one->verdict.safe || one->verdict.kept;
+}
+
+static void withdraw_verdict(struct sl_checked *one, const char *kind, const char *reason)
+{
+    if (!has_passed(one))
+        return;
+    sl_verdict_take_back(&one->verdict, kind, _("not yet safe"), reason);
+    one->unplugged = (struct sl_unplugged){ 0 };
+}
+
+/* Fills k->one. Fails only if there is no verdict. */
+static sl_rc check_one(struct checking *k, const struct sl_roll *roll, struct sl_err *err)
+{
+    struct sl_misread misread = { 0 };
+    struct sl_err why = { 0 };
+
+    const sl_rc rc = (k->recall ? sl_vault_recall : sl_care_check)(k->in, roll, k->one, &why);
+    if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
+        return sl_fail(err, rc, "%s", why.text);
+    if (k->journal.rc != SL_OK)
+        withdraw_verdict(k->one, "journal",
+                         _("other journal entries are damaged, and restoring this roll may need "
+                           "them; run: safelight repair"));
+    if (!k->recall && has_passed(k->one)) /* its offload need not be resumed */
+        (void)sl_state_settle(k->in->home, k->in->vault, &roll->id, NULL);
+    if (roll->misread)
+        SL_TRY(sl_misread_assess(k->sl, k->open, k->in->journal, roll, &misread, err));
+    if (misread.same_card) {
+        const struct sl_roll good = sl_roll_at(k->in->journal, misread.good);
+        if (is_asked_for(k, &good))
+            (void)snprintf(k->one->good_roll, sizeof k->one->good_roll, "%s", misread.good_path);
+    }
+    return SL_OK;
+}
+
+static bool endangers_card(const struct sl_checked *one)
+{
+    return !has_passed(one) && one->good_roll[0] == '\0';
+}
+
+static sl_rc report_one(struct checking *k, struct sl_err *err)
+{
+    SL_TRY(sl_journal_sound(k->in->journal, err));
+    k->found++;
+    if (endangers_card(k->one))
+        note_bad(k, k->one->unbuilt + k->one->lost > 0 ? SL_E_BROKEN : SL_E_UNSAFE);
+    note_lacking(k);
+    k->one->namesakes = k->card.others > 0;
+    return k->each(k->who, k->one, err);
+}
+
+/* `results` has the verdicts of the rolls from `first` to the one before `later`. */
+static sl_rc withdraw_earlier(struct checking *k, struct sl_paged *results, size_t first,
+                              const struct sl_roll *later, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(one_card) card = { 0 };
+    char reason[SL_REASON_TEXT];
+
+    (void)snprintf(reason, sizeof reason,
+                   _("the card was offloaded again, and its roll '%s' is not safe yet"),
+                   later->name);
+    SL_TRY(sl_vault_one_card(k->in, later, &card, err));
+    for (size_t i = 0; i < card.count; i++) {
+        if (card.rolls[i] < first || card.rolls[i] >= later->index)
+            continue;
+        const size_t at = (card.rolls[i] - first) * sizeof *k->one;
+        sl_paged_read(results, at, k->one, sizeof *k->one);
+        withdraw_verdict(k->one, "offered-again", reason);
+        sl_paged_write(results, at, k->one, sizeof *k->one);
+    }
+    return SL_OK;
+}
+
+/* A card is not safe while a later offload of it is not, so these are reported together. */
+static sl_rc check_namesakes(struct checking *k, size_t first, size_t end, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(paged) results = { .pager = k->in->journal->pager };
+    bool any_safe = false;
+
+    for (size_t i = first; i < end; i++) {
+        const struct sl_roll roll = sl_roll_at(k->in->journal, i);
+        SL_TRY(check_one(k, &roll, err));
+        SL_TRY(sl_paged_put(&results, k->one, sizeof *k->one, err));
+        any_safe |= k->one->verdict.safe && !k->one->verdict.kept;
+        if (any_safe && endangers_card(k->one))
+            SL_TRY(withdraw_earlier(k, &results, first, &roll, err));
+    }
+    for (size_t at = 0; at < results.len; at += sizeof *k->one) {
+        sl_paged_read(&results, at, k->one, sizeof *k->one);
+        SL_TRY(report_one(k, err));
+    }
+    return SL_OK;
+}
+
+static size_t end_of_namesakes(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    size_t end = roll->index + 1;
+
+    for (; end < j->roll_count; end++) {
+        const struct sl_roll next = sl_roll_at(j, end);
+        if (!sl_journal_one_name(roll, &next))
+            break;
+    }
+    return end;
+}
+
 static sl_rc check_some(struct checking *k, size_t count, struct sl_err *err)
 {
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0, end = 0; i < count; i = end) {
         const struct sl_roll roll = sl_roll_at(k->in->journal, i);
-        struct sl_err why = { 0 };
+        end = k->word == NULL ? end_of_namesakes(k->in->journal, &roll) : i + 1;
         SL_TRY(sl_journal_sound(k->in->journal, err));
-        if (!is_asked_for(k, &roll))
-            continue;
-        k->found++;
-        sl_rc rc = k->recall ? sl_vault_recall(k->in, &roll, k->one, &why)
-                             : check_one(k->in, &roll, k->one, &why);
-        if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
-            return sl_fail(err, rc, "%s", why.text);
-        if (rc != SL_OK)
-            note_bad(k, rc, &why);
-        note_lacking(k);
-        k->one->namesakes = k->card.others > 0;
-        SL_TRY(k->each(k->who, k->one, err));
+        if (end > i + 1) {
+            SL_TRY(check_namesakes(k, i, end, err));
+        } else if (is_asked_for(k, &roll)) {
+            SL_TRY(check_one(k, &roll, err));
+            SL_TRY(report_one(k, err));
+        }
     }
     return SL_OK;
 }
@@ -222,17 +320,18 @@ static sl_rc check_all(struct checking *k, struct sl_checked_journal *rest, stru
 {
     const struct sl_journal *j = k->in->journal;
 
+    if (k->word == NULL && !k->recall) {
+        k->journal.rc = sl_care_check_journal(k->in, rest, &k->journal);
+        if (k->journal.rc != SL_OK && !rest->checked)
+            return sl_fail(err, k->journal.rc, "%s", k->journal.text);
+    }
     /* Whoever took a kit must not make every check end badly. */
     SL_TRY(check_some(k, k->word != NULL ? sl_journal_all_rolls(j) : sl_journal_believed_rolls(j),
                       err));
-    if (k->word == NULL && !k->recall) {
-        struct sl_err why = { 0 };
-        const sl_rc rc = sl_care_check_journal(k->in, rest, &why);
-        if (rc != SL_OK && (!rest->checked || is_worse(rc, k->worst)))
-            return sl_fail(err, rc, "%s", why.text);
-        if (rc != SL_OK)
-            k->in->voice->say(k->in->voice->who, SL_SAY_WARNING, why.text);
-    }
+    if (k->journal.rc != SL_OK && k->worst != SL_E_BROKEN)
+        return sl_fail(err, k->journal.rc, "%s", k->journal.text);
+    if (k->journal.rc != SL_OK)
+        k->in->voice->say(k->in->voice->who, SL_SAY_WARNING, k->journal.text);
     if (k->found == 0 && k->word != NULL)
         return sl_fail_kind(err,
                             sl_fail(err, SL_E_MISSING,
@@ -331,6 +430,8 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
                              .one_thread = job->one_thread,
                              .low_memory = job->at.low_memory };
     k.in = &in;
+    k.sl = sl;
+    k.open = &open;
     k.one = calloc(1, sizeof *k.one); /* some 20 KiB */
     SL_TRY(sl_have(k.one, err));
     sl_rc rc = k.word != NULL ? understand(&in, k.word, &k.card, err) : SL_OK;

@@ -35,6 +35,8 @@ foreach story, suites : {
   '57-the-record': ['long'],
   '57-verify-an-export': ['long'],
   '57-withdrawn-consent': ['main'],
+  '58-misread': ['long'],
+  '58-missing-data': ['long'],
   '58-one-clip': ['main'],
   '59-camera-proxies': ['long'],
   '59-proxies': ['long'],

@@ -148,6 +148,10 @@ static void write_roll(struct sl_json_pen *p, const struct sl_checked *r)
     sl_json_i64(p, "claimed", r->offloaded);
     sl_json_u64(p, "files", r->files);
     sl_json_u64(p, "bytes", r->bytes);
+    if (r->misread) {
+        sl_json_bool(p, "misread", true);
+        sl_cli_pen_name(p, "good_roll", "good_roll64", r->good_roll);
+    }
     sl_json_bool(p, "said", r->said);
     sl_cli_pen_verdict(p, &r->verdict, &r->unplugged);
     sl_json_bool(p, "kept", r->verdict.kept);
@@ -174,6 +178,14 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
         (void)snprintf(name, sizeof name, "%s/%s", roll->locker, roll->roll);
     else /* as whoever had the card knows it, too */
         (void)snprintf(name, sizeof name, "%s", known);
+    if (roll->good_roll[0] != '\0') {
+        sl_cli_bar_off(s->out);
+        warn_of_keepers(s->out, roll);
+        sl_cli_sentence(s->out, _("%s is misread: the verdict on its card is that of %s\n"),
+                        sl_cli_show(name).text, sl_cli_show(roll->good_roll).text);
+        write_roll(s->pen, roll);
+        return sl_cli_drain(s->out, err);
+    }
     const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name,
@@ -238,6 +250,10 @@ sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *ver
     job->journal = NULL;
     if (journal.checked)
         show_journal(&s, &journal);
+    if (s.all && rc != SL_OK && s.cards.all.count > 0 && s.cards.unsafe.count == 0) {
+        sl_verdict_line_add(&asked, _("the cards that were not checked"), false);
+        sl_cli_order(&c->out, &asked); /* the run ended early; the verdicts above remain valid */
+    }
     if (s.cards.all.count == 0 && is_unrelated_to_roll(rc, err))
         sl_cli_order(&c->out, &s.cards);
     return rc;
