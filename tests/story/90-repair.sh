@@ -76,7 +76,7 @@ exits 4 another_home__adds_a_keeper_but_cannot_copy_the_lost_roll \
     "$SAFELIGHT" --home copy keeper add "k4=$work/keepers/4,device=d4"
 that the_replaced_keeper__is_marked_lost abroad keeper lost k2
 cp -a abroad twin
-that status__uses_the_keeper_that_it_just_met says '"level":"good"' \
+that status__uses_the_keeper_that_it_just_met says '"level":"unknown","next":"repair"' \
     "$SAFELIGHT" --home twin --json status
 that repair__uses_it_at_once ends_with 0 "health: good"
 the_end

@@ -46,6 +46,9 @@ that kit__is_made_while_the_moved_disk_is_away as third kit camera --out b.kit -
 that kit__has_its_last_address_too grep -q keepers/moved b.kit
 mv away/moved keepers
 rm -r keepers/1
+mv keepers/3 away
+that remembered_move__is_followed_when_nothing_else_answers reads third
+mv away/3 keepers
 
 # --- a blank disk at the path of a lost one
 mkdir keepers/1
@@ -59,7 +62,9 @@ that list__asks_for_no_lost_disk asks_for_no_disk keeper list
 that phrase__works_with_an_added_keeper recovers keepers/3
 that restore__says_how_to_name_a_folder says "keeper choose NAME FOLDER" reads ed
 that invitation__is_written_again abroad invite ed.card --out again.invite
+mv keepers unplugged
 that invitation__is_accepted_again as ed person accept again.invite --yes
+mv unplugged keepers
 that invitation__has_added_its_keepers reads ed
 
 id=$(ls keepers/3)

@@ -7,6 +7,8 @@
 #include "base/message.h"
 #include "context/added_keepers.h"
 #include "context/moved_keepers.h"
+#include "context/named_folder.h"
+#include "journal/remembered.h"
 
 sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                         enum sl_patience patience, bool *changed, struct sl_err *err)
@@ -17,6 +19,25 @@ sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journa
     *changed = o->vault->keeper_count > before;
     if (!*changed) /* otherwise the new keepers may know of a later move */
         sl_moved_take(sl, o, j, patience != SL_PATIENCE_GLANCE, changed);
+    return SL_OK;
+}
+
+sl_rc sl_keepers_search(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
+                        bool *found, struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *remembered = NULL;
+    const size_t before = o->vault->keeper_count;
+    struct sl_err why = { 0 };
+
+    *found = false;
+    if (sl_journal_load_remembered(o->home, o->vault, &remembered, &why) == SL_OK)
+        sl_moved_take(sl, o, remembered, patience != SL_PATIENCE_GLANCE, found);
+    else
+        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+    if (*found || patience == SL_PATIENCE_GLANCE)
+        return SL_OK;
+    SL_TRY(sl_named_folder_search(sl, o, err));
+    *found = o->vault->keeper_count > before;
     return SL_OK;
 }
 

@@ -19,6 +19,11 @@ sl_rc sl_keepers_follow(struct sl *sl, struct sl_vault_open *o, struct sl_journa
 sl_rc sl_keepers_update(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
                         struct sl_err *err);
 
+/* For a home that reaches none of its keepers: tries the moves that it remembers, and looks for
+ * keepers that it has never heard of. If *found is true, load the journal again. */
+sl_rc sl_keepers_search(struct sl *sl, struct sl_vault_open *o, enum sl_patience patience,
+                        bool *found, struct sl_err *err);
+
 /* Works like sl_vault_find_keeper(), but looks for an unknown name in the journal too. */
 sl_rc sl_keepers_find(struct sl *sl, struct sl_vault_open *o, const char *name, size_t *ret,
                       struct sl_err *err);

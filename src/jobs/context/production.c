@@ -17,7 +17,6 @@
 #include "context/forward_entries.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
-#include "context/named_folder.h"
 #include "context/role_changes.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
@@ -381,17 +380,17 @@ static sl_rc ask_keepers(struct sl_vault_open *o, struct loading how, struct sl_
 static sl_rc load_journal(struct sl *sl, struct sl_vault_open *o, struct loading how,
                           struct sl_journal **ret, struct sl_err *err)
 {
-    const size_t known = o->vault->keeper_count;
+    bool found = false;
 
     const sl_rc rc = ask_keepers(o, how, ret, err);
-    if (rc != SL_E_RETRY || how.patience == SL_PATIENCE_GLANCE)
+    if (rc != SL_E_RETRY)
         return rc;
-    SL_TRY(sl_named_folder_search(sl, o, err));
-    if (o->vault->keeper_count > known)
+    SL_TRY(sl_keepers_search(sl, o, how.patience, &found, err));
+    if (found)
         return ask_keepers(o, how, ret, err);
     if (how.or_mail)
         return sl_mail_fall_back(sl, o, ret, err);
-    if (err == NULL)
+    if (err == NULL || how.patience == SL_PATIENCE_GLANCE)
         return rc;
     const struct sl_err why = *err;
     return SL_FAIL_AS(why.kind, err, rc,

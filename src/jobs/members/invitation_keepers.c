@@ -10,6 +10,7 @@
 #include "context/added_keepers.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
+#include "journal/remembered.h"
 #include "members/invitation_journal_check.h"
 
 static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t place,
@@ -103,8 +104,9 @@ static sl_rc check_inviter(struct sl_vault_open *o, const uint8_t key[SL_SIGN_PU
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    const sl_rc rc =
-        sl_journal_load_people(o->home, o->vault, SL_PATIENCE_ANSWER, &o->voice, &j, err);
+    sl_rc rc = sl_journal_load_people(o->home, o->vault, SL_PATIENCE_ANSWER, &o->voice, &j, err);
+    if (rc == SL_E_RETRY)
+        rc = sl_journal_load_remembered(o->home, o->vault, &j, err);
     SL_TRY(sl_note(err, rc, _("checking the invitation before its keepers are added")));
     if (!sl_inviter_is_revoked(j, key))
         return sl_journal_sound(j, err);
