@@ -25,27 +25,31 @@ void faulty_read(const struct sl_paged *b, size_t at, void *to, size_t count)
     real_read(b, at, to, count);
 }
 
-/* The key folder is kept between the runs, so the last one shows that no failure spoiled it. */
-static void fail_each_read(sl_rc (*command)(void), sl_rc truth)
+/* Each round starts from the same key folder: its ledger, and so the number of reads, would grow. */
+static void fail_each_read(const struct world *w, const char *home, sl_rc (*command)(void),
+                           sl_rc truth)
 {
     unsigned reported = 0;
 
     CHECK_EQ(command(), truth);
-    for (failing_read = sample_first(1, SHORT_STRIDE);;
-         failing_read += sample_step(1, SHORT_STRIDE)) {
+    world_copy(world_path(w, home), world_path(w, "saved"));
+    for (unsigned at = sample_first(1, SHORT_STRIDE);; at += sample_step(1, SHORT_STRIDE)) {
+        folder_remove(world_path(w, home));
+        world_copy(world_path(w, "saved"), world_path(w, home));
         reads = 0;
+        failing_read = at;
         const sl_rc rc = command();
-        if (reads < failing_read)
+        failing_read = 0;
+        if (reads < at)
             break;
         if (rc != truth && rc != SL_E_SYSTEM)
-            printf("# read %u gave code %d\n", failing_read, (int)rc);
+            printf("# read %u gave code %d\n", at, (int)rc);
         CHECK(rc == truth || rc == SL_E_SYSTEM);
         reported += rc == SL_E_SYSTEM ? 1 : 0;
+        CHECK_EQ(command(), truth); /* the failure left nothing false in the key folder */
     }
     printf("# %u reads; %u failures were reported\n", reads, reported);
-    failing_read = 0;
     CHECK(reported > 0);
-    CHECK_EQ(command(), truth);
 }
 
 static struct site site;
@@ -71,7 +75,7 @@ static void check__never_calls_a_roll_with_one_copy_safe(void)
 {
     site_new(&site, 2, 1, 1);
     CHECK_EQ(unlink(site_path(&site, 2, 0, 0)), 0);
-    fail_each_read(check_roll, SL_E_UNSAFE);
+    fail_each_read(&site.w, "abroad", check_roll, SL_E_UNSAFE);
     site_end(&site);
 }
 
@@ -88,7 +92,7 @@ static void repair__never_calls_a_lost_roll_good(void)
     site_new(&site, 2, 1, 1);
     CHECK_EQ(unlink(site_path(&site, 1, 0, 0)), 0);
     CHECK_EQ(unlink(site_path(&site, 2, 0, 0)), 0);
-    fail_each_read(repair, SL_E_BROKEN);
+    fail_each_read(&site.w, "abroad", repair, SL_E_BROKEN);
     site_end(&site);
 }
 
@@ -110,7 +114,7 @@ static void approve__never_answers_a_revoked_member(void)
     CHECK_EQ(world_finish(&crew.w, sl, rc), SL_OK);
 
     const size_t stored = world_count(&crew.w, "keepers", "s");
-    fail_each_read(approve, SL_E_REFUSED);
+    fail_each_read(&crew.w, "t1", approve, SL_E_REFUSED);
     CHECK_EQ(world_count(&crew.w, "keepers", "s"), stored);
     crew_end(&crew);
 }
