@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 
-RELEASE = "58d9246e"
+RELEASE = "b0c5f614"
 
 
 def output(*command, **options):
