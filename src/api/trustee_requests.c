@@ -51,12 +51,13 @@ static void desk_clear(struct desk *d)
 static sl_rc desk_lay(struct desk *d, bool by_hand, struct sl_err *err)
 {
     const struct sl_err *why = &d->state.unread;
+    struct sl_err failed = { 0 };
 
     d->open.people = true;
-    const sl_rc rc = sl_production_read(d->sl, &d->open, SL_READ_OR_MAIL, &d->state, err);
+    const sl_rc rc = sl_production_read(d->sl, &d->open, SL_READ_OR_MAIL, &d->state, &failed);
     d->journal = d->state.journal;
-    if (rc != SL_OK && (d->state.known == NULL || rc == SL_E_CANCELLED))
-        return rc;
+    if (rc != SL_OK && d->state.known == NULL)
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", failed.text), failed.kind);
     if (d->journal == NULL && !by_hand)
         return sl_fail_kind(err, sl_fail(err, why->rc, "%s", why->text), why->kind);
     if (d->journal == NULL)

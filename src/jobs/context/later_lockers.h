@@ -45,6 +45,7 @@ int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32
                     bool ready);
 
 struct sl_later_proof {
+    uint32_t holders; /* bit i: keeper i counts in `proved` */
     unsigned proved;  /* keepers that have the locker's entries */
     unsigned missing; /* keepers that lack them or did not answer, and are not marked lost */
     bool unsent;      /* one of the latter is reachable */
@@ -55,8 +56,8 @@ sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
                      struct sl_later_proof *ret, struct sl_err *err);
 /* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL. `then`
  * has the arguments of the command that finishes the work; NULL means `locker new`. */
-sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int locker,
-                        const char *then, struct sl_err *err);
+sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locker, const char *then,
+                        struct sl_err *err);
 /* Moves *locker on to its successor at the same depth, if this home may write to that one
  * (sl_locker_successor()). With `ready`, the successor must have reached enough keepers. */
 sl_rc sl_later_prefer_successor(struct sl_journal *j, bool ready, int *locker, struct sl_err *err);

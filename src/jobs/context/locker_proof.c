@@ -46,7 +46,8 @@ static sl_rc write_note(const struct sl_vault_open *o, const char *name, uint32_
 
 static struct sl_later_proof count_copies(const struct sl_journal *j, uint32_t copies)
 {
-    struct sl_later_proof proof = { .proved = (unsigned)__builtin_popcount(copies) };
+    struct sl_later_proof proof = { .holders = copies,
+                                    .proved = (unsigned)__builtin_popcount(copies) };
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         const bool lacks = !sl_vault_lost(j->vault, i) && (copies >> i & 1) == 0;

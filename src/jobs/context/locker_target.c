@@ -49,21 +49,22 @@ int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32
 
 /* ---- LOCKER-5 ---- */
 
-sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int locker,
-                        const char *then, struct sl_err *err)
+sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locker, const char *then,
+                        struct sl_err *err)
 {
+    const struct sl_vault *v = o->vault;
     const char *name = v->lockers[locker].alias;
     const uint32_t remaining = (uint32_t)((UINT64_C(1) << v->keeper_count) - 1) & ~v->lost;
     const int needed = (int)v->need + 1, to_add = needed - __builtin_popcount(remaining);
     char usual[sizeof "locker new " + sizeof sl_typed(name).text];
-    uint32_t copies = 0;
+    struct sl_later_proof proof = { 0 };
 
     (void)snprintf(usual, sizeof usual, "locker new %s", sl_typed(name).text);
     if (then == NULL)
         then = usual;
     if (j != NULL)
-        SL_TRY(sl_journal_later_copies(j, &v->lockers[locker].id, true, &copies, err));
-    const int to_connect = needed - __builtin_popcount(copies);
+        SL_TRY(sl_later_prove(o, j, locker, &proof, err));
+    const int to_connect = needed - (int)proof.proved;
     if (to_add > 0)
         (void)sl_fail(err, SL_E_RETRY,
                       _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
@@ -78,7 +79,7 @@ sl_rc sl_later_unproved(const struct sl_vault *v, struct sl_journal *j, int lock
                         "  or add as many new ones: safelight keeper add NAME=PLACE\n"
                         "  then run: safelight %s"),
                       name, to_connect > 0 ? to_connect : 1,
-                      sl_keeper_names_of(v, remaining & ~copies).text, then);
+                      sl_keeper_names_of(v, remaining & ~proof.holders).text, then);
     return sl_fail_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
@@ -170,7 +171,7 @@ static sl_rc check_usable(struct sl *sl, const struct sl_production_state *s, in
     const struct sl_vault *v = s->open->vault;
 
     if (is_waiting(v, locker) && sl_later_may_write(v, locker))
-        return sl_later_unproved(v, s->known, locker, NULL, err);
+        return sl_later_unproved(s->open, s->known, locker, NULL, err);
     return sl_locker_check_current(sl, s, locker, err);
 }
 
@@ -221,8 +222,8 @@ sl_rc sl_locker_target_or_old(struct sl *sl, const struct sl_production_state *s
         return sl_locker_warning(s, newest, warning, err);
     }
     if (follow_name(s, name, true, ret, NULL) != SL_OK || is_waiting(v, *ret))
-        return sl_later_unproved(v, s->known, newest, NULL, err);
-    (void)sl_later_unproved(v, s->known, newest, NULL, &why);
+        return sl_later_unproved(s->open, s->known, newest, NULL, err);
+    (void)sl_later_unproved(s->open, s->known, newest, NULL, &why);
     (void)sl_fail(warning, SL_E_RETRY,
                   _("the replacement locker is not ready, so Safelight is still writing to '%s', "
                     "whose key may be stolen: %s"),

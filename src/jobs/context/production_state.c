@@ -11,6 +11,7 @@
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
 #include "journal/later_lockers.h"
+#include "journal/remembered.h"
 
 /* ---- looking for changes ---- */
 
@@ -79,7 +80,8 @@ static sl_rc load_if_unchanged(struct sl *sl, struct sl_vault_open *o, bool loca
     o->vault->fleet = o->fleet;
     if (rc == SL_OK && !has_new_locker(j) && (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
-    return rc;
+    /* If nobody answered, the keepers may have moved. No server is waited for twice. */
+    return rc == SL_E_RETRY && !skipped ? SL_OK : rc;
 }
 
 static sl_rc load_changes(struct sl *sl, struct sl_vault_open *o, bool local,
@@ -122,7 +124,8 @@ struct sl_production_state sl_production_state_of(struct sl_vault_open *o, struc
         else
             lied |= j->keepers[i].lied > 0;
     }
-    s.complete = j != NULL && s.silent == 0 && !lied && j->missing == 0 && !o->met_keepers;
+    s.complete = j != NULL && s.silent == 0 && !lied && j->missing == 0 &&
+                 sl_journal_unstored(j) == 0 && !o->met_keepers;
     return s;
 }
 
@@ -142,7 +145,9 @@ sl_rc sl_production_read(struct sl *sl, struct sl_vault_open *o, enum sl_reading
     if (rc == SL_OK)
         return SL_OK;
     ret->unread = why;
-    /* REMEMBERED */
+    if (!required && rc != SL_E_CANCELLED)
+        SL_TRY(sl_journal_load_remembered(o->home, o->vault, &ret->remembered, err));
+    ret->known = ret->remembered;
     if (required || rc != SL_E_RETRY)
         return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
     return SL_OK;

@@ -237,7 +237,7 @@ static sl_rc complete(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
         sl_tell(sl, SL_SAY_WARNING,
                 _("Windows may have read the locker's encrypted key from its cache: eject each "
                   "keeper's disk before you unplug it"));
-    return l->ready ? SL_OK : sl_later_unproved(o->vault, *j, locker, NULL, err);
+    return l->ready ? SL_OK : sl_later_unproved(o, *j, locker, NULL, err);
 }
 
 /* ---- the two commands ---- */

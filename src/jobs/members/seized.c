@@ -192,7 +192,7 @@ static bool write_arguments(const struct sl_seized *job, char *ret, size_t size)
 }
 
 /* A replacement that waits for keepers does not delay the others, so it is reported last. */
-static sl_rc fail_if_waiting(const struct seizure *s, struct sl_err *err)
+static sl_rc fail_if_waiting(struct seizure *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->open.vault;
     char again[120]; /* it must fit into the message */
@@ -201,7 +201,7 @@ static sl_rc fail_if_waiting(const struct seizure *s, struct sl_err *err)
     for (size_t i = 0; i < s->done->locker_count && !s->job->dry_run; i++) {
         const struct sl_seized_locker *l = &s->done->lockers[i];
         if (l->state == SL_SEIZED_WAITING)
-            return sl_later_unproved(v, s->journal, sl_vault_locker(v, l->replacement),
+            return sl_later_unproved(&s->open, s->journal, sl_vault_locker(v, l->replacement),
                                      fits ? again : NULL, err);
     }
     return SL_OK;

@@ -193,9 +193,11 @@ static sl_rc lay_page(struct sl *sl, const struct sl_making *m, struct sl_joint_
 /* The names can go only to the production's first locker. */
 static sl_rc refuse_exposed(struct sl_speaker *s, struct sl_err *err)
 {
-    const struct sl_production_state state = sl_production_state_of(&s->open, s->journal);
+    SL_AUTO_CLEAR(production_state) state = sl_production_state_of(&s->open, s->journal);
     struct sl_err exposed = { 0 };
 
+    if (s->journal == NULL)
+        SL_TRY(sl_production_read(s->sl, &s->open, SL_READ_GLANCE, &state, err));
     SL_TRY(sl_locker_warning(&state, 0, &exposed, err));
     if (exposed.rc == SL_OK)
         return SL_OK;
