@@ -4,9 +4,9 @@
 // member's key folder will do. The copying continues while the page is locked.
 "use strict";
 
-/* global _, APART, back, bar, begin, big, button, explainFailure, heading, hear, make, moment,
-   pathOf, peopleHost, post, progressOf, question, run, say, soft, stopButton, timeLeft, warning,
-   whatFailed, within, world */
+/* global _, APART, back, bar, begin, big, button, dropWarnings, explainFailure, heading, hear,
+   make, moment, pathOf, peopleHost, post, progressOf, question, run, say, soft, stopButton,
+   timeLeft, warning, whatFailed, within, world */
 /* exported updateDisk */
 
 function fillJob() {
@@ -31,7 +31,7 @@ function fillResult(one, answer) {
 async function followFill(job) {
     await question("updating-disk", (done) => {
         const one = fillJob(), answer = world.answers.get(job.run), at = progressOf(one || job);
-        if (one?.run !== job.run) // another window has closed it
+        if (!one || one.run !== job.run) // another window has closed it
             return [done()];
         return answer ? [fillResult(one, answer), button("read", _("OK"), done, "main")]
             : [heading(_("Leave all disks plugged in")),
@@ -75,6 +75,8 @@ async function updateDisk(key) {
         const status = await run("status", {}, key);
         if (status.exit !== 0)
             return explainFailure(() => _("The journal cannot be read"), status);
+        await within(hear());
+        dropWarnings(/^keeper '.*' is (unreachable|missing)/); // both are expected here
         const chosen = await askOutdatedKeeper(status);
         if (chosen === -1 || (chosen === "more" && await peopleHost.chooseKeepers(true) === -1))
             return undefined;
