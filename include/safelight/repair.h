@@ -55,8 +55,8 @@ struct sl_repaired {
     uint64_t sent_objects; /* from this home's spool, before the run */
 };
 
-/* Send the spool, then repair the production. This needs only the journal key, and nothing at a keeper is overwritten or
- * deleted. ret->ran is set with these results:
+/* Send the spool, then repair the production. This needs only the journal key, and nothing at a
+ * keeper is overwritten or deleted. ret->ran is set with these results:
  *   - SL_OK: the health is good.
  *   - SL_E_UNSAFE: the health is weak or unknown, or a keeper has an obstacle.
  *   - SL_E_BROKEN: the health is damaged or disputed.
@@ -74,9 +74,10 @@ struct sl_given_up {
     struct sl_health health; /* without the roll, unless it is a dry run */
     struct sl_health_detail detail;
 };
-/* Stop counting a roll that is beyond repair, or an offload that never arrived, in this home's health. Nothing is deleted, and the
- * roll counts again once it can be restored. SL_E_MISSING: there is no such roll. SL_E_USAGE:
- * the name fits several damaged rolls. SL_E_REFUSED: the roll may still be rebuilt.
+/* Stop counting a roll that is beyond repair, or an offload that never arrived, in this home's
+ * health. Nothing is deleted, and the roll counts again once it can be restored. SL_E_MISSING:
+ * there is no such roll. SL_E_USAGE: the name fits several damaged rolls. SL_E_REFUSED: the roll
+ * may still be rebuilt.
  * Without a roll, it gives up the entries of no known roll that every keeper has lost. */
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,
                         struct sl_err *err);

@@ -86,7 +86,7 @@ static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl
 {
     const uint32_t sources = readable & ~k->lost;
 
-    if ((k->away & ~k->lost) == 0)
+    if ((k->away & ~k->lost) == 0 || c->spare)
         return suffice(c, c->entry ? readable : sources);
     return count_copies(c, sources) > (c->entry ? 1 : c->need);
 }

@@ -35,8 +35,9 @@ static bool are_alike(const struct sl_copies *a, const struct sl_copies *b)
 {
     return a->entry == b->entry && a->disputed == b->disputed && a->need == b->need &&
            a->eligible == b->eligible && a->listed == b->listed && a->damaged == b->damaged &&
-           a->forged == b->forged && a->unsent == b->unsent && a->spooled == b->spooled &&
-           a->unverified == b->unverified && memcmp(a->shard, b->shard, sizeof a->shard) == 0;
+           a->forged == b->forged && a->unsent == b->unsent && a->spare == b->spare &&
+           a->spooled == b->spooled && a->unverified == b->unverified &&
+           memcmp(a->shard, b->shard, sizeof a->shard) == 0;
 }
 
 static uint64_t sum_of(uint64_t a, uint64_t b)
