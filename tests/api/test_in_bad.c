@@ -194,6 +194,23 @@ static void offload__in_a_better_reader_is_safe(void)
     world_end(&w);
 }
 
+/* MISREAD-2. The bad area is between the samples, so the second run recognises the card. */
+static void unreadable_area__does_not_make_a_roll_misread(void)
+{
+    static struct world_os os;
+    struct world w;
+
+    begin(&w, &os);
+    places[0] = (struct bad){ "C0002.MP4", 8192, 12288, 0, 0 };
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_E_UNSAFE);
+    places[0].file = NULL;
+    os.later_s++;
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_OK);
+    CHECK(world_said(&w, "the card differs from the data"));
+    offers_the_whole_one(&w);
+    world_end(&w);
+}
+
 static void offload__goes_past_a_folder_that_cannot_be_read(void)
 {
     static struct world_os os;
@@ -325,6 +342,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(offload__names_every_bad_clip_in_one_run),
         CASE(offload__in_a_better_reader_is_safe),
+        CASE(unreadable_area__does_not_make_a_roll_misread),
         CASE(offload__goes_past_a_folder_that_cannot_be_read),
         CASE(offload__names_what_a_folder_does_not_give_any_more),
         CASE(offload__of_a_place_that_gives_late_is_safe),

@@ -9,7 +9,8 @@
 shoot() { mkdir -p "$1/CLIP" && head -c 100000 /dev/urandom >"$1/CLIP/$2.MXF"; }
 never() { ! grep -E -- "$1" .heard; }
 store() { as crew offload "$1" --kit cam.kit --to camera --roll "$1"; }
-store_unproved() { mv b drawer && leaves 7 store "$1" && mv drawer b; }
+# Two rolls of the same second may get their suffixes in either order.
+store_unproved() { mv b drawer && leaves 7 store "$1" && mv drawer b && sleep 1; }
 toggle() { touch -r "$1" stamp && flip "$1" "$2" && touch -r stamp "$1"; }
 misread() { # CARD CLIP OFFSET
     toggle "$1/CLIP/$2.MXF" "$3" && cp "$1/CLIP/$2.MXF" spoiled && store_unproved "$1" &&

@@ -30,6 +30,7 @@ that "  and_names_the_missing_disk" heard "restore again: 'c'"
 that "  and_blames_no_upload" never "uploaded|arrived|later|safelight send"
 mv kept "$shard"
 
+sleep 1 # two rolls of the same second may get their suffixes in either order
 mv b drawer && shoot A001 C0002
 exits 7 "the_card__gets_another_clip_and_reaches_one_keeper" \
     as admin offload A001 --to camera --roll A001 --send-all

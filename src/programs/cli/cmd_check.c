@@ -26,7 +26,7 @@ const char *sl_cli_check_page(void)
              "telephone. Persian and Arabic digits are accepted. A name selects every card\n"
              "with that name; a number selects one card. Without ROLL, all rolls are checked,\n"
              "except those written with a revoked key, which status lists. All other\n"
-             "journal entries are then verified too: the setup, people, grants and testimony.\n");
+             "journal entries are verified first: the setup, people, grants and testimony.\n");
 }
 
 struct showing {
