@@ -21,7 +21,7 @@ without() { # 'KEEPER...' COMMAND...
     shift
     "$@"
     result=$?
-    mv away/* keepers && rmdir away && return $result
+    mv away/* keepers && rmdir away && return "$result"
 }
 joins() { # NAME INVITE-OPTION...
     new=$1

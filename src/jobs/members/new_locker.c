@@ -277,7 +277,7 @@ sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journa
                                    .family = was.family,
                                    .depth = was.depth + 1 };
     /* If another home is further ahead, the new locker goes beside its newest. Behind it, the new
-     * one would count as replaced; ahead of it, the two homes would replace each other's in turn. */
+     * one would count as replaced; ahead of it, two homes would replace each other's in turn. */
     const struct sl_journal_later *ahead = sl_journal_replacement(*j, &was.family);
     if (ahead != NULL && ahead->depth > new.depth) {
         new.said.replaces = ahead->said.replaces;

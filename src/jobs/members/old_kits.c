@@ -26,7 +26,7 @@ static bool is_old_kit(const struct sl_journal *j, const struct sl_namesake *n,
            sl_moment_saw(j, m, n->session, 0);
 }
 
-/* A kit from a later day is old too, if the key folder that made it had not seen the replacement. */
+/* A later kit is old too, if the key folder that made it had not seen the replacement. */
 static sl_rc missed_replacement(struct sl_journal *j, const struct sl_namesake *n,
                                 const struct sl_journal_later *l, bool *ret, struct sl_err *err)
 {
