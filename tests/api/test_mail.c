@@ -243,12 +243,15 @@ static bool usurp(struct sl_mail_entry *e, const struct sl_entry_record *r, stru
     return true;
 }
 
-/* MAIL-12. The third trustee has read the revocation at the keepers, and has no copy. */
+/* MAIL-12. The third trustee has read the revocation at the keepers. Without the signed copy
+ * that it remembers, it still notices that the entry is missing. */
 static void a_revocation__under_another_authors_name_counts_as_missing(void)
 {
     struct sl_mail_report got;
 
     (void)forge_journal(find_revoking);
+    CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-revoked"));
+    CHECK_EQ(unlink(world_path(&crew.w, "t3/productions/film/seen/remembered.age")), 0);
     CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));
     as_stranger = true;
     CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));

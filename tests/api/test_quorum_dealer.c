@@ -378,7 +378,6 @@ static void kit__is_refused_until_t_have_accepted(void)
     CHECK_EQ(s.accepted, 2);
     CHECK(s.test_opened && s.trustees[0].accepted && !s.trustees[1].accepted);
     CHECK_EQ(crew_kit(&c, NULL, false), SL_OK);
-    CHECK(strstr(c.w.heard, "too few keepers have a record of kit") == NULL);
     CHECK(world_is_there(&c.w, "people/set.kit"));
     crew_end(&c);
 }
@@ -394,8 +393,8 @@ static void kit__before_acceptance_is_made_with_a_warning_only(void)
 }
 
 /* A card that this kit calls safe may lose all keepers but the needed ones: who is left then must
- * know the kit, or believes nothing of it. */
-static void kit__that_a_lost_margin_makes_unknown_is_made_with_a_warning(void)
+ * know the kit, or believes nothing of it. The kit's bundle tells them. */
+static void kit__is_made_while_a_keeper_is_away(void)
 {
     struct crew c;
 
@@ -405,7 +404,7 @@ static void kit__that_a_lost_margin_makes_unknown_is_made_with_a_warning(void)
     CHECK_EQ(crew_found(&c, NULL), SL_OK);
     world_hide(&c.w, 3, true);
     CHECK_EQ(crew_kit(&c, NULL, true), SL_OK);
-    CHECK(world_said(&c.w, "too few keepers have a record of kit"));
+    CHECK(world_said(&c.w, "waiting in the spool"));
     crew_end(&c);
 }
 
@@ -489,7 +488,7 @@ int main(void)
         CASE(dealer__whose_test_is_a_real_locker_gets_no_acceptance),
         CASE(kit__is_refused_until_t_have_accepted),
         CASE(kit__before_acceptance_is_made_with_a_warning_only),
-        CASE(kit__that_a_lost_margin_makes_unknown_is_made_with_a_warning),
+        CASE(kit__is_made_while_a_keeper_is_away),
         CASE(trustee__that_lies_in_the_acceptance_is_named),
         CASE(acceptance__of_another_founding_is_none),
     };

@@ -4,4 +4,4 @@ unit_tests = ['name', 'record', 'session', 'pack_head', 'slip', 'part', 'bodies'
   'people_examples', 'keep', 'speech', 'way_back', 'telling', 'dated']
 long_tests = ['slip_bits'] # every bit of a slip: seconds of nothing but arithmetic
 fuzzers = ['name', 'record', 'session', 'slip', 'part', 'bodies', 'deeds', 'manifest',
-  'manifest_packed', 'card', 'invitation', 'keep', 'speech', 'telling', 'mail']
+  'manifest_packed', 'card', 'invitation', 'keep', 'speech', 'telling', 'mail', 'bundle']

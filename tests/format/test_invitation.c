@@ -98,10 +98,10 @@ static void invitation__that_was_handed_on_names_its_writer(void)
     s.invitation.by[3] ^= 1;
     people_bytes(&s, &b);
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, NULL), SL_E_REFUSED);
-    b.at[8] = 3; /* FORMAT-3 */
+    b.at[8] = 5; /* FORMAT-3 */
     struct sl_err err = { 0 };
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, &err), SL_E_BROKEN);
-    CHECK(people_says(&err, "version 3"));
+    CHECK(people_says(&err, "version 5"));
     people_end(&s);
 }
 
@@ -475,9 +475,9 @@ static void invitation__names_a_version_it_does_not_know(void)
 
     people_new(&s, false);
     people_bytes(&s, &b);
-    b.at[8] = 3;
+    b.at[8] = 5;
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, &err), SL_E_BROKEN);
-    CHECK(people_says(&err, "version 3"));
+    CHECK(people_says(&err, "version 5"));
     b.at[0] = 's';
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, &err), SL_E_BROKEN);
     CHECK(people_says(&err, "does not begin"));

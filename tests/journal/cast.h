@@ -285,6 +285,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     case SL_ENTRY_YES: return cast_yes(c, 1, out);
     case SL_ENTRY_DEALT: return cast_dealt(out);
     case SL_ENTRY_DATED: return cast_dated(out);
+    case SL_ENTRY_BUNDLE:
     case SL_ENTRY_WAY_BACK: return SL_OK; /* it says nothing to others */
     default: /* what nothing is laid down for */ return sl_buf_put(out, some, NULL);
     }

@@ -125,6 +125,12 @@ static const char *seen_path(const struct scene *s, const char *name)
     return folder_path(s->c.pen.dir, file);
 }
 
+/* Leaves only the cache: the key folder also keeps some signed entries (test_bundle.c). */
+static void drop_signed_copies(const struct scene *s)
+{
+    CHECK_EQ(unlink(seen_path(s, "remembered.age")), 0);
+}
+
 /* How many sheets there are; the name of one of them. */
 static unsigned sheets(const struct scene *s, const char *front, char ret[64])
 {
@@ -233,6 +239,9 @@ static void memory__is_no_evidence_that_a_keeper_holds_it(void)
     CHECK_EQ(one->keepers[0].lacks, 1);
     says_the_same(&s, one);
     pen_lose(&s.c.pen, s.c.pen.maker, 4, 1u << 1);
+    SL_AUTO_FREE(journal) *spare = look(&s, false);
+    CHECK_EQ(cast_entry(spare, s.c.pen.maker, 4)->held, 0);
+    drop_signed_copies(&s);
     SL_AUTO_FREE(journal) *none = look(&s, false);
     CHECK_EQ(none->entry_count, one->entry_count - 1);
     CHECK(cast_entry(none, s.c.pen.maker, 4) == NULL);
@@ -329,6 +338,7 @@ static void memory__is_not_asked_for_what_only_liars_list(void)
     spoil_all(&s, 0);
     spoil_all(&s, 1);
     sl_journal_free(look(&s, true));
+    drop_signed_copies(&s);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     CHECK_EQ(j->entry_count, 0);
     says_the_same(&s, j);
@@ -428,6 +438,7 @@ static void memory__of_an_older_copy_learns_only_what_came_since(void)
     CHECK_EQ(sheets(&s, "read-", name), 2);
     folder_remove(now);
     CHECK_EQ(rename(older, now), 0);
+    drop_signed_copies(&s);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     CHECK(s.said[0] == '\0');
     CHECK_EQ(remembered(j), j->entry_count - 1); /* the part is new to it */
@@ -447,6 +458,12 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
     bool hit = true;
 
     scene_new(&s);
+    os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_EVER, 1, ENOSPC);
+    sl_journal_free(look(&s, false));
+    CHECK(strstr(s.said, "cannot save this key folder's copy of the entries") != NULL);
+    os_fault_start(&disk, 0, FAULT_ERRNO, 0, 0);
+    look_once(&s);
+    CHECK_EQ(sl_memory_forget(s.home, s.c.pen.vault, &(struct sl_forgotten){ 0 }, NULL), SL_OK);
     for (unsigned at = 1; hit && at < 64; at++) {
         os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_EVER, at, ENOSPC);
         SL_AUTO_FREE(journal) *j = look(&s, false);

@@ -115,6 +115,7 @@ def findings(search, key_file):
     for data in search.plain:
         # What trustees answered to the test locker stands in slips, for every member.
         slip = data.startswith(b"SLSLIP\n") or data in search.remembered
+        slip = slip or b"SLBUNDL\n" in data[:40]  # copies of entries, such as votes
         if b"SLANSWR\n" in data and not slip:
             found.add("answer")
         if b"SLSHARE\n" in data:

@@ -100,10 +100,11 @@ that "person_accept__takes_it" as ed person accept cards/ed.invite
 
 # --- the maker's home
 no_locker_key() { # in all of a home, vault's text included; care's and the person's own are there
-    find homes/maker -name '*.age' ! -name seen.age ! -path '*/asked/k-*' ! -path '*/begun/*' |
-        grep . && return 1
+    find homes/maker -name '*.age' ! -name seen.age ! -name remembered.age ! -path '*/asked/k-*' \
+        ! -path '*/begun/*' | grep . && return 1
     grep -rho 'AGE-SECRET-KEY-1[0-9A-Z]*' homes/maker | sort -u >.own
-    for note in homes/maker/productions/film/begun/*.age; do # of commands that came to their end
+    for note in homes/maker/productions/film/begun/*.age \
+        homes/maker/productions/film/seen/remembered.age; do
         "$SAFELIGHT" unseal -i .own "$note" >.note 2>&1 || return 1
         ! grep -a AGE-SECRET-KEY .note || return 1
     done

@@ -63,8 +63,8 @@ seized_home_reads_nothing() {
 }
 
 waits_for_keepers() { # LOCKER-5; $1: which half of the story
-    only_keepers 1 2 3
-    that "$1__three_of_five_keepers_are_too_few" \
+    only_keepers 1 2
+    that "$1__two_of_five_keepers_are_too_few" \
         refused 6 locker-unproved maker locker new --instead-of camera
     that "$1__no_kit_until_then" \
         refused 6 locker-unproved maker kit camera --out new.kit --new-no-passphrase
@@ -74,8 +74,8 @@ waits_for_keepers() { # LOCKER-5; $1: which half of the story
         refused 6 locker-unproved maker offload B001 --roll B001 --to camera-2
     that "$1__the_old_name_still_offloads" says "still writing to 'camera'" \
         as maker offload B001 --roll B001 --to camera --dry-run
-    only_keepers 1 2 3 4
-    that "$1__a_fourth_keeper_completes_it" \
+    only_keepers 2 3
+    that "$1__a_third_keeper_on_another_day_completes_it" \
         fails 0 "'camera-2' already replaces 'camera'" as maker locker new --instead-of camera
     that "$1__the_kit_takes_the_replacement" fails 0 "this kit writes to 'camera-2'" \
         as maker kit camera --out new.kit --new-no-passphrase

@@ -141,5 +141,10 @@ that "check__of_all_names_a_keeper_with_a_rotten_setup" says "keeper 'k2' lied" 
 rot_setup 4
 command -v python3 >/dev/null && that "check__of_all_fails_for_a_weak_setup" journal 7 weak_entries
 for n in 1 3 5; do rot_setup $n; done
-command -v python3 >/dev/null && that "check__of_all_fails_for_a_lost_setup" journal 4 lost_entries
+command -v python3 >/dev/null && that "check__of_all_has_a_copy_of_the_setup" journal 7 weak_entries
+rm abroad/productions/film/seen/remembered.age # and the bundles rot too
+find keepers -type f -path '*/s/*' | while read -r entry; do
+    chmod u+w "$entry" && flip "$entry" 30001
+done
+exits 4 "check__of_all_fails_for_a_lost_setup" abroad check
 the_end

@@ -61,6 +61,7 @@ foreach story, suites : {
   '81-by-mail': ['long'],
   '81-whose-statement': ['long'],
   '82-people-bad-input': ['asan'],
+  '83-bundles': ['long'],
   '83-kits': ['long'],
   '84-passphrase-change': ['long'],
   '84-passphrase-cost': ['main'],

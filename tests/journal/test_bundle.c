@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Entries that only a bundle or the key folder has: each is judged by its own signature.
+ */
+#include "journal/bundle.h"
+#include "journal/cast.h"
+#include "journal/remembered.h"
+#include "journal/roles.h"
+
+/* Writes an entry into a set, and to no keeper. */
+static void enclose(struct cast *c, struct sl_writing *w, uint32_t kind, const struct sl_buf *body,
+                    struct sl_entry_set *to)
+{
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES), plain = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(entry_out) out = { 0 };
+    struct sl_entry_in in = { .kind = kind };
+    struct sl_slip slip;
+
+    CHECK_EQ(sl_care_body_write(sl_buf_view(body), &salted, in.care_hash, NULL), SL_OK);
+    in.care_body = sl_buf_view(&salted);
+    CHECK_EQ(sl_writing_entry(w, &in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_slip_open((struct sl_view){ out.slips, SL_SLIP_BYTES },
+                          &c->pen.vault->care_identity, 1, &plain, &slip, NULL),
+             SL_OK);
+    CHECK_EQ(sl_entry_set_add(to, &slip, NULL), SL_OK);
+}
+
+/* Entries in which `signer` authorises the kit, and a check-in, which no bundle can enclose. */
+static struct sl_buf content_by(struct cast *c, struct sl_sign_key *signer, unsigned count)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(entry_set) set = { 0 };
+    SL_AUTO_FREE(writing) *w = pen_author(&c->pen, signer);
+    struct sl_buf content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX);
+    struct sl_author kit = { .role = SL_ROLE_CAPTURE, .alias = "set" };
+
+    sl_sign_key_public(&c->capture, kit.key);
+    CHECK_EQ(sl_author_write(&kit, &body, NULL), SL_OK);
+    for (unsigned i = 0; i < count; i++)
+        enclose(c, w, SL_ENTRY_AUTHOR, &body, &set);
+    enclose(c, w, SL_ENTRY_ALIVE, &body, &set);
+    CHECK_EQ(sl_entry_set_write(&set, &content, NULL), SL_OK);
+    return content;
+}
+
+/* Returns the number of pieces. */
+static unsigned write_roll(struct cast *c, const struct sl_buf *content)
+{
+    SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), salted = sl_buf_upto(4096);
+    SL_AUTO_FREE(writing) *w = pen_author(&c->pen, &c->capture);
+    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    unsigned count = 0;
+
+    CHECK_EQ(sl_opened_write(&(struct sl_opened){ .role = SL_ROLE_CAPTURE }, &body, NULL), SL_OK);
+    CHECK_EQ(sl_care_body_write(sl_buf_view(&body), &salted, in.care_hash, NULL), SL_OK);
+    in.care_body = sl_buf_view(&salted);
+    CHECK_EQ(sl_bundle_encrypt(sl_buf_view(content), &c->pen.vault->care, &bundle, NULL), SL_OK);
+    for (struct sl_view rest = sl_buf_view(&bundle); sl_bundle_attach(&rest, &in); count++) {
+        pen_raw(&c->pen, w, &in, PEN_ALL, NULL);
+        in = (struct sl_entry_in){ .kind = SL_ENTRY_BUNDLE };
+    }
+    cast_writes(c, w, SL_ENTRY_PART);
+    return count;
+}
+
+static bool knows_kit(const struct cast *c, const struct sl_journal *j)
+{
+    uint8_t key[SL_SIGN_PUBLIC_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
+
+    sl_sign_key_public(&c->capture, key);
+    return j != NULL && sl_journal_role_of(j, key, alias) == SL_ROLE_CAPTURE;
+}
+
+/* BUNDLE-3, BUNDLE-5, BUNDLE-7 */
+static void bundle__of_two_pieces_is_read_and_remembered(void)
+{
+    struct cast c;
+
+    cast_new(&c);
+    {
+        SL_AUTO_CLEAR(buf) content = content_by(&c, &c.pen.vault->sign, 150);
+        SL_AUTO_FREE(home) *home = NULL;
+        CHECK_EQ(write_roll(&c, &content), 2);
+        CHECK_EQ(write_roll(&c, &content), 2);
+        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false), *people = NULL, *alone = NULL;
+        CHECK_EQ(j->roll_count, 2);
+        CHECK_EQ(j->entry_count, 150 + 2 * 3);
+        CHECK_EQ(sl_journal_unstored(j), 150);
+        CHECK_EQ(j->missing + j->unbelieved, 0);
+        CHECK_EQ(sl_home_open(sl_os_real(), folder_path(c.pen.dir, "home"), true, &home, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_journal_load_people(home, c.pen.vault, SL_PATIENCE_ANSWER, NULL, &people, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_journal_load_remembered(home, c.pen.vault, &alone, NULL), SL_OK);
+        CHECK(knows_kit(&c, people) && knows_kit(&c, alone));
+    }
+    cast_end(&c);
+}
+
+/* BUNDLE-6, BUNDLE-8 */
+static void bundle__that_is_forged_or_damaged_authorises_nobody(void)
+{
+    struct cast c, other;
+
+    cast_new(&c);
+    cast_new(&other);
+    {
+        SL_AUTO_CLEAR(buf) own = content_by(&c, &c.capture, 1);
+        SL_AUTO_CLEAR(buf) foreign = content_by(&other, &c.pen.vault->sign, 1);
+        SL_AUTO_CLEAR(buf) real = content_by(&c, &c.pen.vault->sign, 1);
+        const size_t signature = 16 + SL_ENTRY_RECORD_BYTES;
+        write_roll(&c, &own);
+        write_roll(&c, &foreign);
+        real.at[signature] ^= 1;
+        write_roll(&c, &real);
+        real.at[signature] ^= 1;
+        real.len--;
+        write_roll(&c, &real);
+        SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
+        CHECK_EQ(j->roll_count, 0);
+        CHECK_EQ(j->revoked_count, 4);
+        CHECK_EQ(sl_journal_unstored(j), 0);
+        real.len++;
+        write_roll(&c, &real);
+        SL_AUTO_FREE(journal) *then = pen_read(&c.pen, false);
+        CHECK_EQ(then->roll_count, 5);
+    }
+    cast_end(&other);
+    cast_end(&c);
+}
+
+/* BUNDLE-1, BUNDLE-2 */
+static void set__is_read_only_if_it_ends_after_an_entry(void)
+{
+    struct cast c;
+    unsigned read = 0;
+
+    cast_new(&c);
+    SL_AUTO_CLEAR(buf) content = content_by(&c, &c.capture, 1);
+    for (size_t len = 0; len <= content.len; len++) {
+        SL_AUTO_CLEAR(entry_set) set = { 0 };
+        read += sl_entry_set_read((struct sl_view){ content.at, len }, &set, NULL) == SL_OK;
+    }
+    CHECK_EQ(read, 3);
+    memset(content.at + 16 + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES, 0xff, 4);
+    SL_AUTO_CLEAR(entry_set) none = { 0 };
+    CHECK_EQ(sl_entry_set_read(sl_buf_view(&content), &none, NULL), SL_E_BROKEN);
+    cast_end(&c);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(bundle__of_two_pieces_is_read_and_remembered),
+        CASE(bundle__that_is_forged_or_damaged_authorises_nobody),
+        CASE(set__is_read_only_if_it_ends_after_an_entry),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
