@@ -673,6 +673,8 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
     sl_rc rc = desk_open(sl, &job->at, job->in != NULL, &d, err);
     if (rc == SL_OK)
         rc = answer(&d, job, &p, ret, err);
+    if (rc != SL_OK) /* a lost page would pass for a missing request */
+        rc = sl_journal_unless_lost(d.journal, rc, err);
     sl_buf_clear(&p.bytes);
     desk_clear(&d);
     return rc;

@@ -25,7 +25,7 @@ void faulty_read(const struct sl_paged *b, size_t at, void *to, size_t count)
     real_read(b, at, to, count);
 }
 
-/* Each round starts from the same key folder: its ledger, and so the number of reads, would grow. */
+/* Each round starts from the same key folder: a growing ledger would add reads for ever. */
 static void fail_each_read(const struct world *w, const char *home, sl_rc (*command)(void),
                            sl_rc truth)
 {
