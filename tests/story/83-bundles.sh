@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: a disk with a roll has all that the roll needs, although its author and its
-# locker were announced on other disks (BUNDLE-4); and a key folder forgets no revocation (BUNDLE-7).
+# locker were announced on other disks (BUNDLE-4); and a key folder forgets no revocation
+# (BUNDLE-7).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/page.sh"
 

@@ -318,7 +318,8 @@ void sl_scribe_tell_away(const struct sl *sl, const struct sl_vault *v, size_t p
             v->keepers[place].alias, why->text);
 }
 
-/* All side by side; folders at hand in their order, for none of them keeps anybody waiting. Returns whether one keeper took everything. */
+/* All side by side; folders at hand in their order, for none of them keeps anybody waiting. Returns
+ * whether one keeper took everything. */
 static bool send_all(struct sl_scribe *b)
 {
     bool waits = false, stored = false;

@@ -77,7 +77,8 @@ sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err);
 sl_rc sl_scribe_waits(const char *why, struct sl_err *err);
 
 /* Writes and sends a session that authorises a write-only machine. Call it before the machine gets
- * its keys, because nobody would trust a machine that was never authorised. It also gives the machine its bundle. */
+ * its keys, because nobody would trust a machine that was never authorised. It also gives the
+ * machine its bundle. */
 sl_rc sl_scribe_announce(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
                          struct sl_vault *machine, const char *alias, struct sl_err *err);
 

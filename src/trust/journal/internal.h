@@ -302,7 +302,8 @@ sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry 
 sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct opened_slip *s,
                            struct sl_err *err);
 
-/* Returns whether `e` is a trusted part. With `revoked`, it also accepts a part that is untrusted only because its author's key is revoked or unknown. */
+/* Returns whether `e` is a trusted part. With `revoked`, it also accepts a part that is untrusted
+ * only because its author's key is revoked or unknown. */
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);
 
 /* Assemble the rolls from the entries (rolls.c). sl_journal_make_shut() does so for locked lockers,

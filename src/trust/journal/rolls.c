@@ -2,8 +2,8 @@
  *
  * Assembles rolls from their parts. Each part names the entry of the previous part, so a roll is a
  * chain. A machine restored from a snapshot can fork the chain; the branch that completes the roll
- * is then shown, or else the longer one. Entries by a revoked or unknown key form separate rolls, so they
- * cannot affect the others.
+ * is then shown, or else the longer one. Entries by a revoked or unknown key form separate rolls,
+ * so they cannot affect the others.
  */
 #include <stdio.h>
 #include <string.h>
