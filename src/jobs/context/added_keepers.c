@@ -285,7 +285,7 @@ static bool is_usable_now(const struct sl_vault *v, const struct sl_keeper_info 
     for (size_t i = 0; i < v->keeper_count; i++)
         if (excludes(&v->keepers[i], k))
             return false;
-    return !sl_keeper_is_dialled(k->url) && v->keeper_count < SL_KEEPERS_MAX;
+    return !sl_address_is_server(k->url) && v->keeper_count < SL_KEEPERS_MAX;
 }
 
 static void defer(struct sl *sl, struct sl_vault_open *o, const struct sl_keeper_info *k)

@@ -149,7 +149,7 @@ static sl_rc look_at_folders(struct sl *sl, struct sl_keeper_claims *c, struct s
     for (size_t i = 0; i < c->added_count; i++) {
         struct sl_keeper_claim *k = &c->added[i];
         one->keepers[0] = k->info;
-        k->has_entries = !sl_keeper_is_dialled(k->info.url) &&
+        k->has_entries = !sl_address_is_server(k->info.url) &&
                          sl_moved_answers(sl, one, 0, &k->info.id, NULL) == SL_OK;
     }
     return SL_OK;

@@ -16,6 +16,11 @@
 
 #define SHOWN_NAME (SL_FOLDER_TEXT + 2u) /* "m-" and the keeper's id */
 
+bool sl_address_is_server(const char *url)
+{
+    return sl_keeper_is_dialled(url) || url[1] == '/' || url[1] == '\\';
+}
+
 /* ---- what was said ---- */
 
 static bool is_later(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
@@ -223,7 +228,7 @@ void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         if ((o->tried >> i & 1) != 0 || said == NULL ||
             (strcmp(to.url, k->url) == 0 && strcmp(to.labels, k->labels) == 0))
             continue;
-        const bool server = sl_keeper_is_dialled(to.url);
+        const bool server = sl_address_is_server(to.url);
         if (server && !servers)
             continue;
         memcpy(to.alias, k->alias, sizeof to.alias);
@@ -245,6 +250,6 @@ void sl_moved_assume(struct sl_vault *v, struct sl_journal *j)
 
     for (size_t i = 0; j != NULL && i < j->keeper_count; i++)
         if (j->keepers[i].away && !sl_keeper_is_dialled(v->keepers[i].url) &&
-            sl_moved_last(j, &v->keepers[i].id, &to) != NULL && !sl_keeper_is_dialled(to.url))
+            sl_moved_last(j, &v->keepers[i].id, &to) != NULL && !sl_address_is_server(to.url))
             set_place(&v->keepers[i], &to);
 }

@@ -41,3 +41,7 @@ void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
 /* A kit cannot follow a move later. So before one is made, this gives each unreachable folder
  * keeper its latest recorded path. Do not save the vault afterwards (DEED-22). `j` may be NULL. */
 void sl_moved_assume(struct sl_vault *v, struct sl_journal *j);
+
+/* Returns whether opening this address may contact a host that it names (DEED-26). On Windows, the
+ * folder "//host/share" does. The result is the same on every system, because kits travel. */
+bool sl_address_is_server(const char *url);
