@@ -123,6 +123,8 @@ static sl_rc note_copy(void *who, struct dir_copy *copy, struct sl_err *err)
     }
     if (k->copy[0] == '\0')
         memcpy(k->copy, copy->plain, sizeof k->copy);
+    if (f->keeper->within.number == 0) /* see add_disks_of_copies() */
+        f->keeper->within = copy->within;
     sl_dir_copy_add(f->keeper, &copy->folder, f->keeper->copies[0].name, false);
     return SL_OK;
 }
@@ -386,6 +388,23 @@ static void go_up(const struct sl_os *os, int from, struct sl_keeper_place *ret)
     }
 }
 
+/* The keeper's list includes files that only another copy has. So it is lost together with any
+ * keeper that shares a disk with one of its copies. */
+static void add_disks_of_copies(const struct dir_keeper *k, char all[SL_OS_DISK_TEXT])
+{
+    for (unsigned i = 1; i < k->copy_count && all[0] != '\0'; i++) {
+        char disk[SL_OS_DISK_TEXT];
+        const size_t len = strlen(all);
+        if (k->os->disk(k->os->self, sl_shelf_dir(k->copies[i].shelf), disk) != 0 ||
+            disk[0] == '\0' || len + 1 + strlen(disk) >= SL_OS_DISK_TEXT) {
+            all[0] = '\0';
+        } else if (strcmp(all, disk) != 0) {
+            all[len] = '+';
+            memcpy(all + len + 1, disk, strlen(disk) + 1);
+        }
+    }
+}
+
 void sl_keeper_dir_place(struct sl_keeper *k, struct sl_keeper_place *ret)
 {
     const struct sl_os *os = mine(k)->os;
@@ -394,6 +413,7 @@ void sl_keeper_dir_place(struct sl_keeper *k, struct sl_keeper_place *ret)
     ret->far = k->far;
     if (os->disk(os->self, folder, ret->disk) != 0)
         ret->disk[0] = '\0';
+    add_disks_of_copies(mine(k), ret->disk);
     go_up(os, folder, ret);
     ret->within = mine(k)->within;
     ret->word = mine(k)->zfs && k->uncached;
