@@ -37,7 +37,7 @@ static sl_rc take_out(struct parcel *p, bool answered, uint8_t *room, struct sl_
 
 /* Whether what its keeper holds under that name is past help: its disk altered it, or the keeper
  * did. What stands there stays, and another name only the keys of its session would give. */
-static bool is_spoilt(struct sl_sending *s, const struct parcel *p)
+static bool is_spoilt(struct sl_sending *s, const struct parcel *p, bool was_there)
 {
     struct lane *l = p->lane;
     enum sl_proof proof = SL_PROOF_NONE;
@@ -46,13 +46,18 @@ static bool is_spoilt(struct sl_sending *s, const struct parcel *p)
     if (sl_lane_reach(l, NULL) != SL_OK || sl_keeper_prove(l->keeper, &p->name, p->pieces, p->count,
                                                            l->scratch, &proof, NULL) != SL_E_BROKEN)
         return false;
-    (void)sl_fail(&why, SL_E_BROKEN, /* who fills a keeper seals every entry afresh */
-                  p->name.kind == SL_OBJECT_SLIP
-                      ? _("the keeper's copy of a journal entry differs from this machine's, which "
-                          "is normal if it was rebuilt from other keepers; if nobody rebuilt it, "
-                          "run: safelight keeper fill %s")
-                      : _("the keeper's copy differs from the data that was sent; run: safelight "
-                          "keeper fill %s"),
+    bool whole = false;
+    if (was_there && p->name.kind == SL_OBJECT_SLIP &&
+        sl_keeper_holds(l->keeper, &p->name, &whole, NULL) == SL_OK && whole) {
+        /* A fill encrypts each entry again. As an error, this would hide every later one. */
+        sl_gate_lock(s->in.gate);
+        l->had_entries = true;
+        sl_gate_unlock(s->in.gate);
+        return true;
+    }
+    (void)sl_fail(&why, SL_E_BROKEN,
+                  _("the keeper's copy differs from the data that was sent; run: safelight keeper "
+                    "fill %s"),
                   sl_typed(l->info->alias).text);
     sl_lane_gave_up(s, l, SL_E_BROKEN, &why);
     return true;
@@ -92,7 +97,7 @@ static void push_one(struct sl_sending *s, struct lane *l, const struct sl_objec
         forsake(s, l, name); /* our disk altered it: read twice */
     if (rc == SL_OK && !came_by_hand(&p)) {
         rc = sl_parcel_try(s, &p, &why);
-        if (rc == SL_E_REFUSED && is_spoilt(s, &p)) {
+        if (rc == SL_E_REFUSED && is_spoilt(s, &p, why.rc == SL_E_REFUSED)) {
             forsake(s, l, name);
             return;
         }
@@ -225,6 +230,23 @@ bool sl_sending_has_news(const struct sl_sending *s)
     return news;
 }
 
+static void report_existing_entries(struct sl_sending *s, struct lane *l)
+{
+    char text[600];
+
+    sl_gate_lock(s->in.gate);
+    const bool due = l->had_entries && !l->reported_entries;
+    l->reported_entries |= due;
+    sl_gate_unlock(s->in.gate);
+    if (!due)
+        return;
+    (void)snprintf(text, sizeof text,
+                   _("keeper '%s' seems to have been updated from other keepers; if nobody did "
+                     "that, run: safelight keeper fill %s"),
+                   l->info->alias, sl_typed(l->info->alias).text);
+    s->in.voice->say(s->in.voice->who, SL_SAY_INFO, text);
+}
+
 void sl_sending_say(struct sl_sending *s)
 {
     const struct sl_reporter *voice = s->in.voice;
@@ -232,6 +254,7 @@ void sl_sending_say(struct sl_sending *s)
 
     for (size_t i = 0; i < s->in.lane_count; i++) {
         struct lane *l = &s->lanes[i];
+        report_existing_entries(s, l);
         sl_gate_lock(s->in.gate);
         if (!l->now.said && sl_line_is_silent(s)) /* no keeper is to blame for the line */
             l->now.trouble[0] = '\0';

@@ -62,6 +62,8 @@ struct lane {
     struct sl_spool_line line;
     struct sl_object after;
     bool said_weak;         /* see sl_lane.weak */
+    bool had_entries;       /* the keeper had its own copy of a spooled entry */
+    bool reported_entries;  /* the user was told that */
     uint64_t spilled;       /* objects spooled by this run and not yet sent */
     uint64_t due_before;    /* due_bytes when the last load was submitted */
     uint64_t away_ns;       /* when it was last found unreachable */
