@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/keeper_fill.h"
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/follow_keepers.h"
@@ -462,8 +463,12 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
 
 /* ---- fill ---- */
 
-sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, size_t place,
-                      bool dry_run, struct sl_filled *ret, struct sl_err *err)
+struct fill_options {
+    bool dry_run, quick;
+};
+
+static sl_rc fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, size_t place,
+                  struct fill_options how, struct sl_filled *ret, struct sl_err *err)
 {
     struct sl_care_in in = {
         .os = sl_os_of(sl),
@@ -472,6 +477,7 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
         .vault = o->vault,
         .journal = j,
         .low_memory = o->low_memory,
+        .quick = how.quick,
     };
 
     if (sl_vault_lost(o->vault, place) && j->keepers[place].away)
@@ -489,12 +495,18 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
                    "them with: safelight keeper fill NAME",
                    j->revoked_count),
                 j->revoked_count);
-    sl_rc rc = sl_care_fill(&in, place, dry_run, ret, err);
+    sl_rc rc = sl_care_fill(&in, place, how.dry_run, ret, err);
     bool found = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;
-    if (dry_run || !found || !sl_vault_lost(o->vault, place))
+    if (how.dry_run || !found || !sl_vault_lost(o->vault, place))
         return rc;
     sl_rc marked = sl_lost_mark(o->home, o->vault, place, false, rc == SL_OK ? err : NULL);
     return rc == SL_OK ? marked : rc; /* it is counted again */
+}
+
+sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, size_t place,
+                      bool dry_run, struct sl_filled *ret, struct sl_err *err)
+{
+    return fill(sl, o, j, place, (struct fill_options){ .dry_run = dry_run }, ret, err);
 }
 
 /* ---- lost ---- */
@@ -557,8 +569,8 @@ static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct 
         v->keepers[place].alias);
 }
 
-sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         bool dry_run, struct sl_filled *ret, struct sl_err *err)
+static sl_rc fill_by_name(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                          struct fill_options how, struct sl_filled *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(vault_open) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -568,6 +580,18 @@ sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     SL_TRY(sl_keepers_find(sl, &open, alias, &place, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    SL_TRY(sl_keepers_fill(sl, &open, j, place, dry_run, ret, err));
+    SL_TRY(fill(sl, &open, j, place, how, ret, err));
     return check_other_keeper_answered(open.vault, j, place, err);
+}
+
+sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                         bool dry_run, struct sl_filled *ret, struct sl_err *err)
+{
+    return fill_by_name(sl, at, alias, (struct fill_options){ dry_run, false }, ret, err);
+}
+
+sl_rc sl_keeper_fill_quick(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                           bool dry_run, struct sl_filled *ret, struct sl_err *err)
+{
+    return fill_by_name(sl, at, alias, (struct fill_options){ dry_run, true }, ret, err);
 }

@@ -156,6 +156,27 @@ static void fill__says_what_it_cannot_rebuild_and_gives_the_rest(void)
     packs_end(&p);
 }
 
+static void expect_all_shards(void *who, const struct sl_progress *progress)
+{
+    CHECK(progress->all_bytes != PACKS * SL_FULL_BYTES || has_all(who));
+}
+
+static void fill__copies_missing_shards_before_it_reads_the_others(void)
+{
+    struct sl_filled f;
+    struct packs p;
+
+    begin(&p);
+    CHECK_EQ(fill(&p, false, &f), SL_OK);
+    CHECK_EQ(unlink(packs_path(&p, ADDED, PACKS - 1, ADDED)), 0);
+    packs_read(&p);
+    p.voice = (struct sl_reporter){ .progress = expect_all_shards, .who = &p };
+    struct sl_care_in in = packs_in(&p);
+    in.one_thread = true;
+    CHECK_EQ(sl_care_fill(&in, ADDED, false, &f, NULL), SL_OK);
+    packs_end(&p);
+}
+
 static int half_written(const struct packs *p)
 {
     char id[SL_FOLDER_TEXT], path[SL_FOLDER_TEXT + 16];
@@ -215,6 +236,7 @@ int main(void)
         CASE(fill__gives_nothing_twice_to_who_could_not_be_asked),
         CASE(fill__gives_nothing_twice_after_one_bad_reading),
         CASE(fill__says_what_it_cannot_rebuild_and_gives_the_rest),
+        CASE(fill__copies_missing_shards_before_it_reads_the_others),
         CASE(fill__killed_at_any_call_goes_on),
     };
 

@@ -26,26 +26,55 @@ connect_only() {
 }
 shoot() {
     mkdir -p "$1/DCIM" && head -c 9000 /dev/urandom >"$1/DCIM/C0001.MP4" &&
-        as crew offload "$1" --kit set.kit --to camera --roll "$1"
+        as crew offload "$@" --kit set.kit --to camera --roll "$1"
 }
-day() { # ROLL DISK-ON-SET DISK-AWAY
+day() { # ROLL DISK-ON-SET DISK-AWAY [OPTION]
     connect_only red "$2"
-    that "$1__is_safe_on_two_disks" says "take 1 of the verified disks" shoot "$1"
+    that "$1__is_safe_on_two_disks" says "take 1 of the verified disks" shoot "$1" ${4:+"$4"}
     connect_only "$3"
     that "$1__fill_without_a_source_fails" leaves 6 as runner keeper fill "$3"
     connect_only "$2" "$3"
-    that "$1__fill_from_one_disk_warns" says "no spare keeper" as runner keeper fill "$3"
+    that "$1__fill_from_one_disk_warns" says "no spare keeper" as runner keeper fill "$3" --quick
 }
 restores() {
     as director restore "camera/$1" "back-$1" && diff -r "$1/DCIM" "back-$1/DCIM"
 }
 
 that "the_story__has_a_production" set_up
-day A001 blue green
+day A001 blue green --without=green
 day A002 green blue
 that "status__counts_the_disks_to_move" says "each with every roll: 1" as runner status
 that "status__asks_for_no_fourth_disk" sh -c '! grep "keeper add" .heard'
 connect_only green
 that "one_disk__restores_the_card_that_it_missed" restores A001
 that "one_disk__restores_the_newest_card" restores A002
+
+# --- A002 still waits in the laptop's spool for blue
+connect_only red blue
+that "send__recognises_an_updated_disk" says "seems to have been updated" as crew send --kit set.kit
+that "send__empties_the_spool" heard "still waiting: 0"
+
+# --- one roll at green was verified on set, the other by the runner
+connect_only red blue green
+copies() { amount=$1 && shift && says "copied: $amount" as runner keeper fill green "$@"; }
+for shard in disks/green/*/f/*/*; do flip "$shard" 5000; done
+that "quick_fill__reads_no_verified_shard" copies nothing --quick
+that "plain_fill__reads_every_shard" copies "2 shards" --dry-run
+that "quick_fill__reads_what_only_another_key_folder_verified" \
+    says "copied: 1 shard" as director keeper fill green --quick --dry-run
+rm "$shard"
+that "quick_fill__replaces_a_missing_shard" copies "1 shard" --quick
+as runner check >/dev/null 2>&1
+that "quick_fill__replaces_known_damage" copies "1 shard" --quick
+
+# --- green's shards are only in a second copy, on the red disk
+that "three_disks__are_healthy" says "any 2 of 3 keepers may be lost" as runner repair
+cp -a disks/green/. disks/red && rm -r disks/green/*/f
+that "second_copy__makes_no_disk_count_twice" says "any 1 of 3 keepers may be lost" as runner status
+that "quick_fill__does_not_count_a_second_copy" leaves 6 as runner keeper fill green --quick
+
+# --- on Windows, a folder that starts with two slashes is a server (DEED-26)
+mkdir share
+that "share__is_added" as director keeper add "share=/$work/share"
+that "share__is_shown_before_it_is_opened" says "the next command will connect" as runner status
 the_end

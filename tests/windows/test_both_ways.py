@@ -61,7 +61,30 @@ def made_on_windows(w):
     same(card, out / "one", "Linux restores from two of its keepers")
 
 
-for journey in made_on_linux, made_on_windows:
+def updated_by_a_member(w):
+    card, out = make_card(w.drive("K")), w.drive("O")
+
+    def linux(home, *arguments):
+        return w.linux("--home", home, *arguments)
+
+    must(linux("main", *init_arguments(w, linux=True), "--no-passphrase"))
+    must(linux("runner", "person", "new", "--name", "Runner", "--out", "runner.card",
+               "--no-passphrase"))
+    must(linux("main", "invite", "runner.card"))
+    must(linux("runner", "person", "accept", "runner.invite", "--yes"))
+    (w.folder / "G").rename(w.folder / "away")
+    must(linux("main", "offload", card, "--to", "camera", "--roll", "A001"), 6, 7)
+    (w.folder / "away").rename(w.folder / "G")
+    exits(0, "a member without a locker updates a disk with the exe",
+          w.run("--home", "S:\\runner", "keeper", "fill", "c", "--quick"))
+    (w.folder / "E").rename(w.folder / "seized")
+    for spool in w.stick.glob("main/productions/*/spool"):  # restore would use it
+        shutil.rmtree(spool)
+    must(linux("main", "restore", "camera/A001", out / "one"))
+    same(card, out / "one", "  and Linux restores from that disk")
+
+
+for journey in made_on_linux, made_on_windows, updated_by_a_member:
     with Wine() as wine:
         journey(wine)
 finish()

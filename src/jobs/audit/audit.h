@@ -30,6 +30,7 @@ struct sl_care_in {
     uint32_t lacking;
     char (*again)[SL_ROLL_NAME_TEXT]; /* names of later rolls of the same card that are not safe */
     size_t again_count;
+    bool quick; /* for sl_care_fill: shards that were verified before are not read */
 };
 
 /* Verifies one roll at every keeper, and gives a verdict. An untrusted roll is never safe. Writes

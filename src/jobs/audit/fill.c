@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #include "audit/entry_round.h"
+#include "audit/fill_plan.h"
 #include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
@@ -21,23 +22,14 @@
 
 /* ---- packs ---- */
 
-static void name_of(const struct care *c, const struct look *l, uint8_t number, uint32_t attempt,
-                    struct sl_object *ret)
-{
-    sl_object_by_wrapped(&l->pack.names, SL_OBJECT_FULL, &c->in->vault->keepers[c->fill_place].id,
-                         l->pack.number, number, attempt, ret);
-}
-
 /* Whether it holds this shard already, right: one read, where making it again would take k. */
 static bool has_it(struct care *c, struct hands *h, const struct look *l, uint8_t number)
 {
     struct sl_shard_id id = { &h->tag_key, l->pack.number, number };
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
-        enum sl_stock stock = SL_STOCK_NONE;
         struct sl_object name;
-        name_of(c, l, number, attempt, &name);
-        if (sl_inventory_find(c->listed, &name, &stock, NULL) != SL_OK || stock != SL_STOCK_WHOLE)
+        if (!sl_fill_is_listed(c, &l->pack, number, attempt, &name))
             continue;
         if (sl_keeper_get(h->keepers[c->fill_place], &name, 0, SL_FULL_BYTES, h->other, NULL) ==
                 SL_OK &&
@@ -229,7 +221,7 @@ static void warn_unconfirmed(const struct care *c)
     c->in->voice->say(c->in->voice->who, SL_SAY_WARNING, text);
 }
 
-/* Each shard at the keeper has just been read or stored, unless its pack could not be rebuilt. */
+/* Each shard at the keeper has been read back by now, unless its pack could not be rebuilt. */
 static void note_coverage(const struct care *c)
 {
     const struct sl_roll_coverage more = { .read = 1u << c->fill_place };
@@ -260,12 +252,15 @@ static sl_rc run(struct care *c, struct sl_err *err)
 {
     struct sl_filled *f = c->filled;
     struct hands *h = &c->hands[0];
+    uint64_t skipped = 0;
 
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
     SL_TRY(sl_inventory_read(c->listed, h->keepers[c->fill_place], SL_OBJECT_FULL, err));
     SL_TRY(fill_entries(c, err));
     SL_TRY(sl_care_trusted_packs(c, err));
     f->unbuilt += c->packs.lost;
+    SL_TRY(sl_fill_plan(c, &skipped, err));
+    f->had_shards += skipped;
     SL_TRY(sl_care_packs(c, err));
     note_coverage(c);
     SL_TRY(warn_undecided(c, err));
@@ -297,7 +292,7 @@ static sl_rc run(struct care *c, struct sl_err *err)
                          "because the keeper is on a RAM disk or its cache cannot be bypassed; "
                          "stored files not verified: %llu"),
                        (unsigned long long)f->weak);
-    if (!c->dry_run)
+    if (!c->dry_run && skipped == 0)
         sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[c->fill_place].id);
     return SL_OK;
 }

@@ -6,6 +6,7 @@ sources = files(
   'entry_round.c',
   'facts.c',
   'fill.c',
+  'fill_plan.c',
   'health.c',
   'health_survey.c',
   'health_undecided.c',

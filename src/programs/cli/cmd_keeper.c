@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "api/keeper_fill.h"
 #include "base/message.h"
 #include "cli/cmd.h"
 
@@ -16,7 +17,7 @@ const char *sl_cli_keeper_page(void)
              "usage: safelight keeper add NAME=PLACE[,LABEL=...] [--access FILE] [--dry-run]\n"
              "       safelight keeper move NAME PLACE[,LABEL=...] [--access FILE]\n"
              "       safelight keeper move NAME --access FILE\n"
-             "       safelight keeper fill NAME [--dry-run]\n"
+             "       safelight keeper fill NAME [--quick] [--dry-run]\n"
              "       safelight keeper lost NAME\n"
              "       safelight keeper list\n"
              "       safelight keeper test [NAME]\n"
@@ -68,6 +69,7 @@ const char *sl_cli_keeper_page(void)
              "      --account NAME try: the account at the server\n"
              "      --folder PATH  try: a folder or bucket to add to the address\n"
              "      --proxy URL    try: the network proxy (default: that of --production)\n"
+             "      --quick        fill: do not read shards that were verified before\n"
              "  -n, --dry-run      only show how much would be copied\n");
 }
 
@@ -258,7 +260,7 @@ static const char *const WHAT[] = { "add",  "fill", "list", "test", "choose",
 struct keeper_job {
     unsigned what;
     const char *word, *access;
-    bool dry_run;
+    bool dry_run, quick;
 };
 
 static sl_rc add_or_fill(struct sl_cli *c, const struct keeper_job *job, struct sl_err *err)
@@ -275,8 +277,9 @@ static sl_rc add_or_fill(struct sl_cli *c, const struct keeper_job *job, struct 
 
     if (job->what == ADD)
         sl_json_array(s.pen, "kits");
-    sl_rc rc = job->what == ADD
-                   ? sl_keeper_add_one(c->sl, &add, &filled, err)
+    sl_rc rc = job->what == ADD ? sl_keeper_add_one(c->sl, &add, &filled, err)
+               : job->quick
+                   ? sl_keeper_fill_quick(c->sl, &c->at, job->word, job->dry_run, &filled, err)
                    : sl_keeper_fill_one(c->sl, &c->at, job->word, job->dry_run, &filled, err);
 
     if (job->what == ADD)
@@ -461,13 +464,10 @@ sl_rc sl_cli_keeper(struct sl_cli *c, struct sl_err *err)
     struct keeper_job job = { 0 };
     struct sl_keeper_trial trial = { 0 };
     const struct sl_cli_option own[] = {
-        { "access", .word = &job.access },
-        { "dry-run", .yes = &job.dry_run, .letter = 'n' },
-        { "kind", .word = &trial.kind },
-        { "account", .word = &trial.account },
-        { "folder", .word = &trial.folder },
-        { "proxy", .word = &trial.proxy },
-        { 0 },
+        { "access", .word = &job.access },     { "dry-run", .yes = &job.dry_run, .letter = 'n' },
+        { "quick", .yes = &job.quick },        { "kind", .word = &trial.kind },
+        { "account", .word = &trial.account }, { "folder", .word = &trial.folder },
+        { "proxy", .word = &trial.proxy },     { 0 },
     };
 
     SL_TRY(sl_cli_read(c, own, err));
@@ -475,6 +475,7 @@ sl_rc sl_cli_keeper(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_fits(job.access != NULL, job.what == ADD || job.what == MOVE || job.what == TRY,
                        "--access", WHAT[job.what], err));
     SL_TRY(sl_cli_fits(job.dry_run, job.what <= FILL, "--dry-run", WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(job.quick, job.what == FILL, "--quick", WHAT[job.what], err));
     SL_TRY(sl_cli_fits(trial.kind != NULL, job.what == TRY, "--kind", WHAT[job.what], err));
     SL_TRY(sl_cli_fits(trial.account != NULL, job.what == TRY, "--account", WHAT[job.what], err));
     SL_TRY(sl_cli_fits(trial.folder != NULL, job.what == TRY, "--folder", WHAT[job.what], err));

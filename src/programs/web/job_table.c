@@ -98,7 +98,7 @@ static const struct web_errand ERRANDS[] = {
     { "repair", WEB_SHARED, { "repair" } },
     { "try-add-keeper", 0, { "keeper", "add", "--dry-run", "--", "{keeper}={disk}" } },
     { "add-keeper", WEB_SHARED, { "keeper", "add", "--", "{keeper}={disk}" } },
-    { "fill-keeper", WEB_SHARED, { "keeper", "fill", "--", "{keeper}" } },
+    { "fill-keeper", WEB_SHARED, { "keeper", "fill", "--quick", "--", "{keeper}" } },
     { "give-up-roll", 0, { "repair", "--lost={id}" } },
     { "trust-roll", 0, { "kit", "believe", "--", "{id}" } },
     { "reject-roll", 0, { "kit", "believe", "--reject", "--", "{id}" } },

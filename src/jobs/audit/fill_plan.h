@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decides which packs a fill processes, and in which order.
+ */
+#pragma once
+
+#include "audit/internal.h"
+
+/* Returns whether the keeper being filled lists this shard with the right length. */
+bool sl_fill_is_listed(const struct care *c, const struct sl_pack_at *pack, uint8_t shard,
+                       uint32_t attempt, struct sl_object *name);
+
+/* Reorders the settled c->packs: missing and damaged shards come first, because reading the others
+ * can take hours. A quick fill drops the shards that were verified before (REPAIR-10), and counts
+ * them in *skipped. */
+sl_rc sl_fill_plan(struct care *c, uint64_t *skipped, struct sl_err *err);
