@@ -3,7 +3,7 @@
  * How often each command of people waits for a disk. On a cheap one a sync takes a fifth of a
  * second: a folder that is synced for each file in it turns a founding into a minute. Each entry
  * costs two at a keeper, its file and its folder; each keeper two more. Fewer than these would not
- * do: other tests cut the power.
+ * do: other tests cut the power. Remembering new entries about people costs two.
  */
 #include "api/crew.h"
 
@@ -68,8 +68,8 @@ static void commands__sync_no_more_than_they_must(void)
         sl_rc (*run)(struct crew *c, const struct sl_os *os);
         unsigned most; /* with two keepers */
     } commands[] = {
-        { "init", found, 75 },        { "accept", accept, 34 }, { "invite", invite, 33 },
-        { "kit make", make_kit, 32 }, { "open", ask, 27 },      { "approve", answer, 29 },
+        { "init", found, 78 },        { "accept", accept, 34 }, { "invite", invite, 34 },
+        { "kit make", make_kit, 34 }, { "open", ask, 29 },      { "approve", answer, 31 },
     };
     struct crew c;
 

@@ -151,7 +151,13 @@ sl_rc sl_bundle_own(const struct sl_bundle_in *in, struct sl_buf *out, struct sl
 
     if (in->vault->care_identity == NULL)
         return sl_buf_put(out, sl_buf_view(&in->vault->bundle), err);
-    return make_encrypted(in, &in->vault->sign, out, &complete, err);
+    SL_TRY(make_encrypted(in, &in->vault->sign, out, &complete, err));
+    if (!complete)
+        in->voice->say(in->voice->who, SL_SAY_WARNING,
+                       _("this key folder lacks the journal entries about its own key or a locker, "
+                         "so reading this work may need other keepers too\n"
+                         "  when all keepers are connected, run: safelight repair"));
+    return SL_OK;
 }
 
 bool sl_bundle_attach(struct sl_view *rest, struct sl_entry_in *entry)
