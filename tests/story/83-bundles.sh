@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: a disk with a roll has all that the roll needs, although its author and its
-# locker were announced on other disks (BUNDLE-4); and a key folder forgets no revocation
+# locker were announced on other disks (BUNDLE-4). A key folder forgets no revocation
 # (BUNDLE-7).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/page.sh"
@@ -116,7 +116,7 @@ two_approve() { # COMMAND...
 }
 appoint() {
     begin quorum || return 1
-    for p in ana bo cy; do as $p trustee new --name $p --out $p.card --no-passphrase; done
+    for p in ana bo cy; do as "$p" trustee new --name "$p" --out "$p.card" --no-passphrase; done
     init --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card &&
         as ana trustee accept ana.invite && as bo trustee accept bo.invite && only a b &&
         member reza && as reza person accept reza.invite &&
