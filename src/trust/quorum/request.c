@@ -137,7 +137,9 @@ sl_rc sl_request_check(const struct sl_quorum *q, const struct sl_sealed_locker 
         return sl_fail(
             err, SL_E_REFUSED,
             _("the request is for another set of trustees (set number %u; the current set is %u)\n"
-              "  make a new request: safelight open"),
+              "  if the requester's disks missed the change, a trustee connects one of them and "
+              "runs: safelight repair\n"
+              "  then make a new request: safelight open"),
             r->quorum_epoch, q->epoch);
     if (!sl_id_same(&r->locker, &l->locker) || r->locker_epoch != l->epoch)
         return sl_fail(err, SL_E_REFUSED,
