@@ -146,5 +146,11 @@ rm abroad/productions/film/seen/remembered.age # and the bundles rot too
 find keepers -type f -path '*/s/*' | while read -r entry; do
     chmod u+w "$entry" && flip "$entry" 30001
 done
-exits 4 "check__of_all_fails_for_a_lost_setup" abroad check
+lost_setup() {
+    abroad --json check | python3 -c 'import json, sys
+out = json.load(sys.stdin)
+assert out["exit"] == 4 and out["journal"]["lost_entries"] >= int(sys.argv[1]), out
+' "$setup_entries"
+}
+that "check__of_all_fails_for_a_lost_setup" lost_setup
 the_end

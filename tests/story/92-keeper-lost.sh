@@ -12,9 +12,9 @@ clip card/DCIM/C0001.MP4 2
 clip two/DCIM/C0002.MP4 2
 that "offload__brings_a_card" offload card A001
 mv keepers/2 gone
-that "kit__names_the_lost_one_and_what_to_say" \
-    says "safelight keeper lost k2" abroad kit camera --out first.kit --new-no-passphrase
-that "kit__gives_no_order_that_nobody_can_follow" heard "if that keeper is permanently lost"
+that "kit__names_the_keeper_that_is_away" \
+    says "keeper 'k2'" abroad kit camera --out first.kit --new-no-passphrase
+that "kit__says_that_its_record_waits" heard "waiting in the spool"
 that "send__waits_for_it" leaves 6 abroad send
 that "status__names_the_command_too" says "abroad keeper lost k2" abroad status
 
