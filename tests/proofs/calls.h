@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cursor.h"
+#include "format/bundle.h"
 #include "format/control_bodies.h"
 #include "format/decision.h"
 #include "format/internal.h"
@@ -154,6 +155,13 @@ static bool call_sl_keep_token_read(struct sl_view in)
     uint8_t out[SL_KEEP_TOKEN_BYTES];
 
     return sl_keep_token_read(in, out);
+}
+
+static bool call_sl_bundle_next(struct sl_view in)
+{
+    struct sl_bundle_piece out;
+
+    return sl_bundle_next(&in, &out) && readable(out.body) && readable(in);
 }
 
 static bool call_sl_all_zero(struct sl_view in)
