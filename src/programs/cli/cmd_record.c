@@ -170,10 +170,12 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
     sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
                  sl_cli_show(w->out).text, got.texts, got.files);
     if (got.left_out > 0)
-        sl_cli_sentence(&c->out,
-                        _("Testimonies: %u left out, because no consent is recorded. Ask the "
-                          "witnesses, then run: safelight record sort ID\n"),
-                        got.left_out);
+        sl_cli_sentence(
+            &c->out,
+            _("Testimonies: %u left out, because consent is missing or was withdrawn. Ask the "
+              "witnesses. If a warning says that a testimony is held back, follow that warning. "
+              "For the others, run: safelight record sort ID\n"),
+            got.left_out);
     if (got.undated > 0)
         sl_cli_sentence(
             &c->out,
