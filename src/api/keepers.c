@@ -15,6 +15,7 @@
 #include "base/message.h"
 #include "context/follow_keepers.h"
 #include "home/lost_keepers.h"
+#include "journal/decisions.h"
 #include "keeper/failure_domains.h"
 #include "transfer/ledger_verified.h"
 
@@ -479,13 +480,16 @@ static sl_rc fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, 
         .low_memory = o->low_memory,
         .quick = how.quick,
     };
+    uint64_t undecided = 0;
+    size_t first = 0;
 
+    SL_TRY(sl_undecided_rolls(j, &undecided, &first, err));
     if (sl_vault_lost(o->vault, place) && j->keepers[place].away)
         sl_tell(sl, SL_SAY_WARNING,
                 _("a replacement for the lost keeper '%s' needs another name\n"
                   "  the administrator adds it with: safelight keeper add NAME=PLACE"),
                 o->vault->keepers[place].alias);
-    if (j->revoked_count > 0) /* whoever took a key could have any amount copied */
+    if (undecided > 0) /* whoever took a key could have any amount copied */
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%zu roll was written with a revoked key and is not copied\n"
                    "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
@@ -493,8 +497,8 @@ static sl_rc fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, 
                    "%zu rolls were written with a revoked key and are not copied\n"
                    "  mark your own crew's rolls as trusted (see: safelight status), then copy "
                    "them with: safelight keeper fill NAME",
-                   j->revoked_count),
-                j->revoked_count);
+                   undecided),
+                (size_t)undecided);
     sl_rc rc = sl_care_fill(&in, place, how.dry_run, ret, err);
     bool found = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;
     if (how.dry_run || !found || !sl_vault_lost(o->vault, place))

@@ -343,14 +343,26 @@ static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
         s->foreign_slips += j->keepers[i].foreign;
 }
 
-/* What a raid would leave is the same for all rolls that the same keepers have. */
+/* What a raid would leave is the same for all rolls that the same keepers have. No command
+ * can complete a roll that was given up, so its gaps must not lead to advice (REPAIR-12). */
 static sl_rc count_left(struct sl_status *s, const struct sl_status_rolls *rolls,
                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(rolls->journal->pager);
+    uint32_t complete = UINT32_MAX;
 
-    for (size_t i = 0; i < rolls->full.count; i++)
+    for (size_t i = 0; i < rolls->full.count; i++) {
+        struct sl_roll_health health = { 0 };
+        if (rolls->health.given_up > 0)
+            SL_TRY(sl_status_roll_health(rolls, i, &health, err));
+        if (health.given_up)
+            continue;
+        complete &= sl_table_number(&rolls->full, i);
         SL_TRY(sl_table_add_number(&sets, intact(rolls, i), err));
+    }
+    for (unsigned i = 0; i < s->keeper_count && rolls->health.given_up > 0; i++)
+        if ((complete >> i & 1) != 0)
+            s->keepers[i].lacks_shards = 0;
     SL_TRY(sl_table_settle_numbers(&sets, err));
     sl_keepers_left(s, &sets);
     return SL_OK;

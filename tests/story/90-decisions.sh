@@ -44,6 +44,8 @@ that "  and_leaves_a_revoked_key_undecided" health_is weak decide
 that reject_all__decides abroad kit believe "$(health_field entry)" --reject-all
 that the_thief__writes_again offload A001 T002
 that "  and_blocks_nothing" abroad repair
+that fill__succeeds leaves 0 abroad keeper fill k3
+exits 1 "  and_asks_for_no_second_decision" grep "as trusted" .heard
 unplug 1 2
 that the_trusted_roll__was_repaired comes_back A001 back
 plug 1 2
@@ -52,6 +54,7 @@ that export__waits_for_the_decision exports 5 court "$two"
 that one_withdrawal__is_rejected abroad kit believe "$(advised_id)" --reject
 that export__goes_on exports 0 court
 withdrawal=$(advised_id)
+that "  and_its_summary_points_to_the_decision" heard "follow that warning"
 exits 1 "  without_the_undecided_testimony" grep -r "first text" out
 that the_other_withdrawal__is_accepted abroad kit believe "$withdrawal"
 exits 5 "  for_good" abroad kit believe "$withdrawal" --reject

@@ -48,10 +48,15 @@ unplug 2 3
 exits 7 an_attempt__reaches_one_disk offload A001 A001
 plug 2 3
 that status__asks_for_the_rest health_is weak send
+exits 4 fill__cannot_rebuild_the_attempt abroad keeper fill k2
 that the_laptop__is_seized abroad seized on-set
 that status__advises_giving_up health_is weak give-up
 that "  which_works" follow_advice
 that "  and_ends_the_warning" abroad repair
+that fill__succeeds_again leaves 0 abroad keeper fill k2
+that "  and_says_what_it_left_out" heard "given up"
+that status__is_content leaves 0 abroad status
+exits 1 "  and_advises_nothing_for_the_attempt" grep -E "keeper fill|safelight repair" .heard
 unplug 3
 exits 6 the_laptop__sends_after_all on_set send
 that the_roll__counts_again health_is weak reconnect

@@ -11,10 +11,11 @@
 
 #include "audit/entry_round.h"
 #include "audit/fill_plan.h"
+#include "audit/given_up.h"
+#include "audit/health_survey.h"
 #include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
-#include "journal/decisions.h"
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
 #include "transfer/ledger_verified.h"
@@ -109,6 +110,12 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
 
 static void count_pack(struct care *c, const struct look *l)
 {
+    const struct sl_pack_run pack = { l->session, l->pack.number, 1 };
+
+    if (l->unbuilt && sl_pack_runs_overlap(&c->given_up, pack)) { /* REPAIR-12 */
+        c->left_out++;
+        return;
+    }
     c->filled->unbuilt += l->unbuilt ? 1 : 0;
     c->filled->disputed += l->disputed ? 1 : 0;
     if (l->unbuilt || l->disputed)
@@ -230,22 +237,16 @@ static void note_coverage(const struct care *c)
         return;
     for (size_t i = 0; i < sl_journal_believed_rolls(c->in->journal); i++) {
         const struct sl_roll roll = sl_roll_at(c->in->journal, i);
-        sl_roll_coverage_add(c->in->home, c->in->vault, &roll, more);
+        if (c->left_out == 0 || !sl_roll_is_given_up(c->in->journal, &roll))
+            sl_roll_coverage_add(c->in->home, c->in->vault, &roll, more);
     }
 }
 
-static sl_rc warn_undecided(const struct care *c, struct sl_err *err)
+static void warn_left_out(const struct care *c)
 {
-    uint64_t count = 0;
-    size_t first = 0;
-
-    SL_TRY(sl_undecided_rolls(c->in->journal, &count, &first, err));
-    if (count > 0 && c->in->voice->say != NULL)
+    if (c->left_out > 0 && c->in->voice->say != NULL)
         c->in->voice->say(c->in->voice->who, SL_SAY_WARNING,
-                          _("rolls of a revoked or unknown key are not copied until the "
-                            "administrator trusts them\n"
-                            "  keep the old disks, and see: safelight status"));
-    return SL_OK;
+                          _("rolls that were given up as lost could not be copied in full"));
 }
 
 static sl_rc run(struct care *c, struct sl_err *err)
@@ -258,12 +259,14 @@ static sl_rc run(struct care *c, struct sl_err *err)
     SL_TRY(sl_inventory_read(c->listed, h->keepers[c->fill_place], SL_OBJECT_FULL, err));
     SL_TRY(fill_entries(c, err));
     SL_TRY(sl_care_trusted_packs(c, err));
-    f->unbuilt += c->packs.lost;
+    SL_TRY(sl_given_up_packs(c->in->journal, &c->given_up, err));
+    c->left_out = c->given_up.lost;
+    f->unbuilt += c->given_up.lost == 0 ? c->packs.lost : 0;
     SL_TRY(sl_fill_plan(c, &skipped, err));
     f->had_shards += skipped;
     SL_TRY(sl_care_packs(c, err));
     note_coverage(c);
-    SL_TRY(warn_undecided(c, err));
+    warn_left_out(c);
     warn_unconfirmed(c);
     if (f->disputed + f->disputed_slips > 0)
         return sl_fail(err, SL_E_BROKEN,
@@ -274,7 +277,8 @@ static sl_rc run(struct care *c, struct sl_err *err)
     if (f->unbuilt + f->lost > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
-                         "  run the command again when more keepers are reachable"),
+                         "  run the command again when more keepers are reachable\n"
+                         "  if no keeper has the data, see the next step in: safelight status"),
                        sl_packs_of(f->unbuilt, f->lost).text);
     if (f->weak > 0 && c->in->os->proves_nothing) { /* no other run here would do better */
         char text[600];
@@ -318,6 +322,7 @@ sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, stru
     if (rc == SL_OK)
         rc = run(c, err);
     sl_table_clear(&c->lacking);
+    sl_pack_runs_clear(&c->given_up);
     sl_care_end(c);
     free(c);
     return rc;

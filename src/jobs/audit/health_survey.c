@@ -78,7 +78,7 @@ static void add(struct count *c, const struct sl_copies *copies, uint64_t count)
 
 /* ---- packs ---- */
 
-static bool overlaps(const struct sl_pack_runs *settled, struct sl_pack_run run)
+bool sl_pack_runs_overlap(const struct sl_pack_runs *settled, struct sl_pack_run run)
 {
     size_t from = 0, until = settled->at.count;
 
@@ -101,7 +101,7 @@ static uint32_t lacking(const struct sl_survey *s, uint32_t keepers, struct sl_p
     uint32_t found = 0;
 
     for (unsigned i = 0; i < s->keepers.count; i++)
-        if ((keepers >> i & 1) != 0 && overlaps(&s->absent[i], run))
+        if ((keepers >> i & 1) != 0 && sl_pack_runs_overlap(&s->absent[i], run))
             found |= 1u << i;
     return found;
 }

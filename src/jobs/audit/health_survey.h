@@ -51,6 +51,9 @@ sl_rc sl_survey_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll
 sl_rc sl_spool_keepers(struct sl_spool *spool, const struct sl_vault *v, uint32_t *ret,
                        struct sl_err *err);
 
+/* Returns whether any pack of `run` is in `settled`. */
+bool sl_pack_runs_overlap(const struct sl_pack_runs *settled, struct sl_pack_run run);
+
 struct sl_item sl_entry_item(const struct sl_journal *j, const struct sl_journal_entry *e);
 /* Returns the roll's first entry, by which sl_findings_give_up() knows the roll. */
 struct sl_item sl_roll_item(const struct sl_journal *j, const struct sl_roll *roll);

@@ -78,6 +78,9 @@ struct care { /* one run */
          * has; an offload
      * unknown to the journal */
     } waits;
+    struct sl_pack_runs given_up; /* fill.c: packs that need not be rebuilt */
+    uint64_t left_out;            /* fill.c: how many of these could not be */
+
     struct sl_filled *filled; /* fill.c */
     size_t fill_place;
     bool dry_run;

@@ -7,6 +7,7 @@ sources = files(
   'facts.c',
   'fill.c',
   'fill_plan.c',
+  'given_up.c',
   'health.c',
   'health_survey.c',
   'health_undecided.c',

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Rolls can share packs, so a pack is given up only if every roll that needs it is.
+ */
+#include "audit/given_up.h"
+
+#include "audit/health_survey.h"
+#include "transfer/findings.h"
+
+bool sl_roll_is_given_up(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    return roll->part_count > 0 && sl_findings_given_up(j->findings, sl_roll_item(j, roll));
+}
+
+static sl_rc collect(const struct sl_journal *j, bool given_up, struct sl_pack_runs *ret,
+                     struct sl_err *err)
+{
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        if (sl_roll_is_given_up(j, &roll) != given_up)
+            continue;
+        for (size_t n = 0; n < roll.part_count; n++) {
+            const struct sl_journal_entry part = sl_roll_part(j, &roll, n);
+            SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+        }
+    }
+    return sl_pack_runs_settle(ret, err);
+}
+
+sl_rc sl_given_up_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(pack_runs) given_up = sl_pack_runs_none(j), needed = sl_pack_runs_none(j);
+
+    *ret = sl_pack_runs_none(j);
+    SL_TRY(collect(j, true, &given_up, err));
+    if (given_up.packs + given_up.lost == 0)
+        return SL_OK;
+    SL_TRY(collect(j, false, &needed, err));
+    ret->lost = needed.lost == 0 ? given_up.lost : 0;
+    for (size_t i = 0; i < given_up.at.count; i++) {
+        const struct sl_pack_run run = sl_pack_run_at(&given_up, i);
+        for (uint64_t n = 0; n < run.count; n++) {
+            const struct sl_pack_run one = { run.session, run.first + n, 1 };
+            if (!sl_pack_runs_overlap(&needed, one))
+                SL_TRY(sl_pack_runs_append(ret, one, err));
+        }
+    }
+    return sl_pack_runs_settle(ret, err);
+}
