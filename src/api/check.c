@@ -219,9 +219,11 @@ static sl_rc check_one(struct checking *k, const struct sl_roll *roll, struct sl
                            "them; run: safelight repair"));
     if (!k->recall && has_passed(k->one)) /* its offload need not be resumed */
         (void)sl_state_settle(k->in->home, k->in->vault, &roll->id, NULL);
-    if (roll->misread)
+    if (roll->misread || !k->recall)
         SL_TRY(sl_misread_assess(k->sl, k->open, k->in->journal, roll, &misread, err));
-    if (misread.same_card) {
+    if (misread.is && !roll->misread) /* it may be of another card, so it keeps its own verdict */
+        sl_misread_warn(k->sl, roll, &misread);
+    if (roll->misread && misread.same_card) {
         const struct sl_roll good = sl_roll_at(k->in->journal, misread.good);
         if (is_asked_for(k, &good))
             (void)snprintf(k->one->good_roll, sizeof k->one->good_roll, "%s", misread.good_path);

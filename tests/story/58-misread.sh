@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # A copy that a faulty reader spoiled is never delivered as the card (MISREAD-2, MISREAD-5,
-# MISREAD-6).
+# MISREAD-6, MISREAD-7).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -69,6 +69,8 @@ shoot B001 C0002
 that "a_reader__spoils_a_sample" misread B001 C0002 0
 that "a_key_folder__offloads_it_again" as admin offload B001 --to camera --roll B001
 that "restore__finds_the_contradiction" refuses camera/B001~2 restore B001
+warns() { as admin check B001 2>&1 | grep "probably misread"; }
+that "check__reports_it_too" warns
 that "the_spoiled_clip__was_not_reused" gives B001/CLIP/C0002.MXF C0002
 
 two_cards() {
@@ -76,4 +78,17 @@ two_cards() {
         shoot D001 C0003 && store D001 && gives first/CLIP/C0003.MXF D001
 }
 that "two_cards_with_one_name__keep_their_names" two_cards
+
+# --- the revocation sees the spoiled roll, but not its mark
+revoked_apart() {
+    shoot E001 C0004 && misread E001 C0004 5000 && mv a drawer && leaves 7 store E001 &&
+        mv drawer a && mv b drawer && as admin kit revoke cam && mv drawer b
+}
+reject() {
+    as admin kit believe "$(as admin status | grep -oE '[0-9a-f]{32}' | head -n 1)" --reject
+}
+that "the_kit__is_revoked_with_a_disk_away" revoked_apart
+that "the_mark__still_counts" refuses "is misread" restore camera/E001
+that "the_administrator__rejects_the_later_roll" reject
+that "  and_the_mark_ends" gives spoiled camera/E001
 the_end

@@ -488,7 +488,8 @@ static void tell_namesakes_in(const struct restore *r, int locker, bool wanted)
             continue;
         }
         const struct sl_roll other = sl_roll_at(j, i);
-        if (i != roll->index && other.whole && !other.misread && other.locker == locker &&
+        if (i != roll->index && other.whole && !other.misread && !other.withheld &&
+            other.locker == locker &&
             (sl_journal_one_name(&other, roll) || sl_journal_same_in_replacement(j, roll, &other)))
             tell_namesake(r, &other, wanted);
     }

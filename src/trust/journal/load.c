@@ -571,6 +571,7 @@ static sl_rc put_together(struct sl_journal *j, bool thorough, struct sl_err *er
     if (!j->people)
         SL_TRY(sl_journal_make_rolls(j, err));
     SL_TRY(sl_words_read(j, ~SL_KINDS_MANY, &j->words, err));
+    SL_TRY(sl_journal_mark_misread(j, err)); /* needs the decisions among them */
     return sl_journal_list_later(j, err);
 }
 

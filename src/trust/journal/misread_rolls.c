@@ -4,6 +4,7 @@
  */
 #include <string.h>
 
+#include "journal/decisions.h"
 #include "journal/internal.h"
 
 struct mark {
@@ -40,15 +41,43 @@ static sl_rc list_marks(const struct sl_journal *j, struct sl_table *ret, struct
     return sl_table_sort(ret, by_key, NULL, err);
 }
 
+static bool is_same_author(const struct sl_journal *j, size_t session, size_t other)
+{
+    return sl_journal_same_key(sl_session_at(j, session).explained.author,
+                               sl_session_at(j, other).explained.author);
+}
+
+/* MISREAD-7: the mark may be older than the revocation. If it is a thief's, it affects no safe
+ * roll, and ends with the decision that the health asks for. */
+static bool counts_until_decided(const struct sl_journal *j, const struct sl_journal_entry *mark,
+                                 const struct sl_roll *roll)
+{
+    const unsigned verified = (unsigned)__builtin_popcount(roll->proved | roll->read_back);
+
+    if (!sl_decision_applies(mark) ||
+        (roll->declared_flags == SL_VERDICT_ALL && verified > j->vault->need))
+        return false;
+    for (size_t i = sl_journal_believed_rolls(j); i < sl_journal_all_rolls(j); i++) {
+        const struct sl_roll other = sl_roll_at(j, i);
+        if (other.part_count == 0)
+            continue;
+        const struct sl_journal_entry last = sl_roll_part(j, &other, other.part_count - 1);
+        if (is_same_author(j, mark->session, last.session) &&
+            sl_decision_on(j, &last, other.last) == SL_UNDECIDED)
+            return true;
+    }
+    return false;
+}
+
 /* MISREAD-3 */
 static bool is_by_author(const struct sl_journal *j, const struct sl_journal_entry *mark,
                          const struct sl_roll *roll)
 {
     const struct sl_journal_entry last = sl_roll_part(j, roll, roll->part_count - 1);
 
-    return (mark->trust == SL_TRUST_YES || mark->trust == last.trust) &&
-           sl_journal_same_key(sl_session_at(j, mark->session).explained.author,
-                               sl_session_at(j, last.session).explained.author);
+    return is_same_author(j, mark->session, last.session) &&
+           (mark->trust == SL_TRUST_YES || mark->trust == last.trust ||
+            counts_until_decided(j, mark, roll));
 }
 
 /* MISREAD-4: a later run read the whole card again, and found the roll's content. */

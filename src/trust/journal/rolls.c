@@ -306,7 +306,7 @@ sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err)
         SL_TRY(sl_journal_make_shut(j, true, err));
     }
     sl_table_clear(&j->told->verdicts);
-    return sl_journal_mark_misread(j, err);
+    return SL_OK;
 }
 
 sl_rc sl_journal_sift_rolls(struct sl_journal *j, sl_roll_stays *stays, void *who,
