@@ -72,7 +72,7 @@ that repair__reports_the_new_loss ends_with 4 "health: damaged"
 that lost_entries__gives_these_up_too ends_with 0 "health: good" --lost-entries
 
 cp -a abroad copy && rm -rf keepers/2 && mkdir keepers/4
-exits 4 another_home__adds_a_keeper_but_cannot_copy_the_lost_roll \
+that another_home__adds_a_keeper_without_the_given_up_roll \
     "$SAFELIGHT" --home copy keeper add "k4=$work/keepers/4,device=d4"
 that the_replaced_keeper__is_marked_lost abroad keeper lost k2
 cp -a abroad twin
