@@ -632,9 +632,11 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
         return sl_fail(
             err, SL_E_REFUSED,
             _("this request cannot be approved: the administrator revoked the key that signed it"));
-    if (job->yes)
+    if (job->yes) {
+        SL_TRY(sl_asker_check_votes(d->sl, &d->state, &p->request, job->vouch, err));
         SL_TRY(
             sl_joint_before_yes(d->sl, &d->open, d->journal, p->subject.locker, job->names, err));
+    }
     if (job->yes && job->confirm_subject != NULL)
         SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
     else if (job->yes && job->confirm != NULL)

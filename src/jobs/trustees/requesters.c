@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "crypto/verification_code.h"
+#include "journal/motions.h"
 #include "journal/roles.h"
 #include "members/trusted_entries.h"
 
@@ -110,6 +111,67 @@ sl_rc sl_asker_may_ask(const struct sl_production_state *s, const struct sl_requ
                    _("this request is signed by '%s', who may not make requests: the key belongs "
                      "to a kit or a trustee, or was revoked"),
                    who);
+}
+
+/* ---- an administrator who is being replaced ---- */
+
+struct votes_against {
+    const struct sl_journal *journal;
+    const uint8_t *key;
+    unsigned trustee; /* this key folder's number */
+    bool passed, own;
+};
+
+static sl_rc count_motion(void *who, const struct sl_journal_order *m, struct sl_err *)
+{
+    struct votes_against *v = who;
+    const struct sl_journal_quorum *q = sl_journal_trustees(v->journal);
+
+    if (q == NULL || m->is.of_trustees || sl_journal_has_ended(v->journal, m->is.maker.key) ||
+        sl_same(m->is.maker.key, v->key, SL_SIGN_PUBLIC_BYTES))
+        return SL_OK;
+    const uint32_t yes = m->yes[q - sl_journal_orders(v->journal)->quorums];
+    for (size_t i = 0; i < m->is.maker_count; i++) {
+        if (!sl_same(m->is.makers[i].key, v->key, SL_SIGN_PUBLIC_BYTES))
+            continue;
+        v->passed |= sl_journal_enough(q, yes);
+        v->own |= (yes >> v->trustee & 1) != 0;
+    }
+    return SL_OK;
+}
+
+/* The key is revoked only by `order settle`, which a trustee may never see. Another trustee's
+ * single vote has no effect here, because one stolen key must not block requests. */
+sl_rc sl_asker_check_votes(struct sl *sl, const struct sl_production_state *s,
+                           const struct sl_request *r, bool vouch, struct sl_err *err)
+{
+    struct votes_against v = { .journal = s->known, .key = r->requester };
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    char who[SL_ALIAS_MAX + 1];
+    uint32_t epoch = 0;
+
+    if (s->known == NULL || sl_journal_role_of(s->known, r->requester, who) != SL_ROLE_MAKER)
+        return SL_OK;
+    sl_sign_key_public(&s->open->vault->sign, mine);
+    v.trustee = sl_journal_number_of(s->known, mine, &epoch);
+    SL_TRY(sl_motions_each(s->known, count_motion, &v, err));
+    if (v.passed)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the trustees have voted out the administrator '%s', who sent this "
+                         "request: that key may be stolen\n"
+                         "  the person can ask again with a new key"),
+                       who);
+    if (!v.own || s->complete)
+        return SL_OK;
+    if (!vouch)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("you voted to replace the administrator '%s', who sent this request, and "
+                         "the reachable keepers may lack the other votes\n"
+                         "  ask the other trustees; if the motion has failed, add --vouch"),
+                       who);
+    sl_tell(sl, SL_SAY_WARNING,
+            _("you voted to replace the administrator '%s': that key may be stolen"), who);
+    return SL_OK;
 }
 
 /* ---- what is shown, and in which order ---- */

@@ -38,6 +38,10 @@ bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
  * key's requests must not be approved. */
 sl_rc sl_asker_may_ask(const struct sl_production_state *s, const struct sl_request *r, bool vouch,
                        struct sl_err *err);
+/* Returns SL_E_REFUSED if the requester is an administrator whom the trustees have voted out. If
+ * this trustee voted for that, and cannot know the result, the approval needs `vouch`. */
+sl_rc sl_asker_check_votes(struct sl *sl, const struct sl_production_state *s,
+                           const struct sl_request *r, bool vouch, struct sl_err *err);
 
 struct sl_asked_row {
     const struct sl_journal_entry *entry;
