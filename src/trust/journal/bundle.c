@@ -47,6 +47,24 @@ static void rank_author_and_keepers(const struct sl_journal *j, const uint8_t *a
     }
 }
 
+/* The disks that survive a raid may have missed a seizure. Their reader would then encrypt to the
+ * stolen key again. A kit reads nothing, so its revocation is left out. */
+static void rank_seizures(const struct sl_journal *j, uint8_t *ranks)
+{
+    char alias[SL_ALIAS_MAX + 1];
+
+    for (size_t i = 0; i < j->words.count; i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
+        if (e->trust == SL_TRUST_YES &&
+            (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_BELIEVED) &&
+            sl_journal_role_of(j, e->says->to, alias) != SL_ROLE_CAPTURE)
+            sl_spare_raise(ranks, e->session, RANK_LAST);
+    }
+    for (size_t i = 0; i < j->later.count; i++)
+        if (j->later.at[i].depth > 0)
+            sl_spare_raise(ranks, j->later.at[i].session, RANK_LAST);
+}
+
 /* Adds a whole session if it fits. Otherwise it sets *full. */
 static sl_rc add_session(const struct sl_journal *j, size_t session, struct sl_entry_set *to,
                          bool *full, struct sl_err *err)
@@ -102,6 +120,7 @@ static sl_rc make_content(const struct sl_bundle_in *in, const uint8_t *author, 
     uint8_t *ranks = sl_spare_rank_authority(j, RANK_NEEDED);
     SL_TRY(sl_have(ranks, err));
     rank_author_and_keepers(j, author, ranks);
+    rank_seizures(j, ranks);
     for (size_t i = 0; i < in->locker_count; i++)
         *complete &= rank_locker(j, &in->lockers[i], ranks);
     const sl_rc rc = write_ranked(j, ranks, in->voice, out, err);
