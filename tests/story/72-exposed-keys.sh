@@ -96,6 +96,22 @@ that "  or_says_how_many_to_add" fails 6 "add 1 more: safelight keeper add" two_
 adds() { as maker keeper add "k4=$work/keepers/4,device=4" && again; }
 that "  which_helps" adds
 
+# --- the only disk that survives has missed the seizure, but has a later roll
+after_the_seizure() { as maker seized ed && kit maker camera later; }
+shoots() { as set offload card --kit later.kit --to camera --roll C001; }
+misses_it() {
+    rm -r homes cards keepers old.html && begin && without 3 after_the_seizure &&
+        shoots && mv keepers/1 disk1 && rm -r keepers/2
+}
+that "the_story__has_one_disk_left" misses_it
+that "the_roll__brings_the_revocation" \
+    refused contact-revoked copy hand-over camera-2/C001 --to cards/ed.card --out out
+that "  and_the_other_replacements" fails 6 "locker 'notes-2'" as copy record page --out out
+that "another_seizure__waits_for_a_disk" fails 6 "connect 1 of" as maker seized fay --only camera
+mv disk1 keepers/1
+that "the_next_card__uses_that_disk_for_the_replacement" \
+    fails 0 "replaced: writing to 'camera-3'" as maker offload card --to camera --roll C002
+
 # --- with trustees, and two key folders of the administrator
 begin_again() {
     rm -r homes cards keepers && small_production && joins fay &&
@@ -116,4 +132,12 @@ approves() { without '1 2' as ana approve --in "$1" --out out --yes; }
 that "one_trustee__votes_for_a_new_administrator" appoint fay ana
 that "that_trustee__remembers_the_revocation" fails 5 "revoked the key of 'ed'" approves ed.txt
 that "  and_doubts_the_administrator" fails 5 "a motion may have replaced" approves maker.txt
+that "  also_at_a_disk_that_may_be_behind" \
+    without 1 fails 5 "you voted to replace" as ana approve --in maker.txt --out out --yes
+that "one_vote__blocks_no_other_trustee" without 1 as bo approve --in maker.txt --out bo.txt --yes
+that "the_second_vote__misses_a_disk" without 2 all_approve "$(field order .motion)" bo
+that "nobody__vouches_for_the_key_then" \
+    without '1 2' fails 5 "voted out" as bo approve --in maker.txt --out out --yes --vouch
+asks_at_the_disk() { as bo approve "$(asks maker sound mix)" --yes; }
+that "  or_approves_it_at_that_disk" without 1 fails 5 "voted out" asks_at_the_disk
 the_end

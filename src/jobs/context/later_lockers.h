@@ -54,6 +54,9 @@ struct sl_later_proof {
  * (LOCKER-5). */
 sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
                      struct sl_later_proof *ret, struct sl_err *err);
+/* For a command that does not send the spool first: copies the entries of this key folder's waiting
+ * lockers to the reachable keepers, and proves them. After a failure, a locker goes on waiting. */
+void sl_later_complete_own(struct sl_vault_open *o, struct sl_journal *j);
 /* Returns SL_E_RETRY, with the reason code "locker-unproved" and advice. `j` may be NULL. `then`
  * has the arguments of the command that finishes the work; NULL means `locker new`. */
 sl_rc sl_later_unproved(struct sl_vault_open *o, struct sl_journal *j, int locker, const char *then,

@@ -57,15 +57,15 @@ static struct sl_later_proof count_copies(const struct sl_journal *j, uint32_t c
     return proof;
 }
 
-sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
-                     struct sl_later_proof *ret, struct sl_err *err)
+static sl_rc prove(struct sl_vault_open *o, struct sl_journal *j, int locker, bool spread,
+                   struct sl_later_proof *ret, struct sl_err *err)
 {
     struct sl_later_locker *l = &o->vault->later[locker];
     char id[SL_FOLDER_TEXT], name[SL_DRAWER_NAME_MAX + 1];
     uint32_t copies = 0;
 
     SL_TRY(sl_journal_later_copies(j, &l->said.id, !l->ready, &copies, err));
-    if (!l->ready && !l->own) /* no spool here has the entries for the other keepers */
+    if (!l->ready && spread)
         SL_TRY(sl_journal_later_spread(j, &l->said.id, &copies, err));
     sl_id_text(&l->said.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
@@ -82,4 +82,20 @@ sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
     const sl_rc rc = sl_later_save(o->home, o->vault, locker, err);
     l->ready = rc == SL_OK; /* the next command must make the same choice */
     return rc;
+}
+
+/* The creator's spool has the entries for the other keepers. Any other key folder copies them. */
+sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
+                     struct sl_later_proof *ret, struct sl_err *err)
+{
+    return prove(o, j, locker, !o->vault->later[locker].own, ret, err);
+}
+
+void sl_later_complete_own(struct sl_vault_open *o, struct sl_journal *j)
+{
+    struct sl_later_proof proof;
+
+    for (int i = 0; i < (int)o->vault->locker_count; i++)
+        if (o->vault->later[i].own && !o->vault->later[i].ready)
+            (void)prove(o, j, i, true, &proof, NULL);
 }

@@ -142,6 +142,8 @@ sl_rc sl_production_read(struct sl *sl, struct sl_vault_open *o, enum sl_reading
     const sl_rc rc = load(sl, o, how, &j, &why);
     *ret = sl_production_state_of(o, j);
     ret->journal = j;
+    if (rc == SL_OK && !required)
+        sl_later_complete_own(o, j);
     if (rc == SL_OK)
         return SL_OK;
     ret->unread = why;
