@@ -10,14 +10,14 @@ from life import content, event, require
 from model import Item
 
 
-def hidden_from(life, home, view, warning):
+def hidden_from(life, home, view, warning=""):
     """The seized people who must not read what this key folder or kit writes now."""
     model = life.model
     if model.seized - view.all("seized"):
         life.admit("an old kit, or a key folder that reaches no record of it, ignores a seizure")
     if (view.all("seized") and "replaced" in warning and not model.homes[home].is_kit
             and not model.can_avoid_old_lockers(home, view)):
-        life.admit("a key folder with no other locker writes to the old one, with a warning")
+        life.admit("a key folder with no other locker offloads to the old one, with a warning")
         return set()
     return view.all("seized")
 
@@ -69,8 +69,7 @@ def testify(life, home, name, page_name=""):
     view, result = model.view(home), life.run(home, "record", "add", file.name)
     if result.json.get("told"):
         item = Item(False, home, key, life.target(home, "notes"), result.json["told"][0]["id"],
-                    False, hidden_from(life, home, view, "" if page_name else result.messages),
-                    set(), key in model.doubted)
+                    False, hidden_from(life, home, view), set(), key in model.doubted)
         model.items[name] = item
         model.write(home, ("item", name), result.got_entries)
         model.counts["testimonies"] += 1
