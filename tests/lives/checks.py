@@ -11,7 +11,9 @@ def unlock_by_file(life, home, locker, trustees):
         (life.machine.files / name).unlink(missing_ok=True)
     life.run(home, "open", locker, "--reason", "work", "--again", "--out", request)
     for trustee, answer in zip(trustees, answers):
-        life.run(trustee, "approve", "--in", request, "--vouch", "--out", answer)
+        result = life.run(trustee, "approve", "--in", request, "--vouch", "--out", answer)
+        if re.search(r"safelight .*\brepair\b", str(result)):  # the refusal advises it
+            life.run(trustee, "repair")
     return life.run(home, "open", locker, *(f"--in={answer}" for answer in answers)).ok
 
 
