@@ -49,13 +49,14 @@ function keepWakeLock() {
 
 /**
  * Called every second, and with each click or key. The click that wakes a laptop comes too late.
- * Every screen locks, whatever it holds. Only a card's backup and a playing clip delay that.
+ * Every screen locks, whatever it holds. Only a card's backup, a playing clip and the preparation
+ * of a download delay that. The lock would stop a download, unlike a save to a disk.
  * @param {boolean} touched
  */
 function guardWork(touched) {
     const playing = [...document.querySelectorAll("video")].some((video) =>
         !video.paused && !video.ended && video.readyState > 2);
-    const needed = isWorking("CARD", "GUIDED"); // the user must answer
+    const needed = guard.holders > 0 || isWorking("CARD", "GUIDED");
     const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS && !needed; // a clock can go back
     if (touched || playing || needed || idle)
         guard.touched = Date.now();
