@@ -6,11 +6,11 @@
  */
 #include "api/keepers.h"
 
+#include <safelight/fill.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/keeper_fill.h"
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/follow_keepers.h"

@@ -3,10 +3,10 @@
  * safelight keeper: adds, moves, refills, lists and tests the keepers of an existing production,
  * marks one as lost, or chooses between cloned disks.
  */
+#include <safelight/fill.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "api/keeper_fill.h"
 #include "base/message.h"
 #include "cli/cmd.h"
 
