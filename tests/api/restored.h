@@ -14,6 +14,7 @@
 #define RESTORED_ORDERS 3u /* of reading, that a test tries */
 
 static uint32_t restored_seed;
+static size_t restored_keepers; /* how many the recovery record has */
 
 /* Leave a recovery record at the keepers. Returns the recovery phrase. */
 static inline struct sl_key_words restored_prepare(struct crew *c, const char *who)
@@ -22,7 +23,11 @@ static inline struct sl_key_words restored_prepare(struct crew *c, const char *w
     struct sl *sl = world_start(&c->w, NULL);
     struct sl_home_at at = world_at(&c->w, who);
     struct sl_way_back_left left;
+    struct sl_vault_open o = { 0 };
 
+    crew_must(c, sl_vault_open(sl, &at, &o, &c->w.err), who);
+    restored_keepers = o.vault->keeper_count;
+    sl_vault_open_clear(&o);
     crew_must(c, world_finish(&c->w, sl, sl_way_back_leave(sl, &at, &left, &c->w.err)), who);
     restored_seed = (uint32_t)check_seed(1);
     return words;
@@ -54,6 +59,8 @@ static inline void restored_shuffle(struct crew *c, uint32_t seed)
     world_must(glob(world_path(&c->w, "keepers/*/*/s/*/*"), 0, NULL, &slips) == 0, "entries");
     folder_remove(world_path(&c->w, RESTORED "/productions/film/seen")); /* from the restore */
     crew_must(c, sl_vault_open(sl, &at, &o, &c->w.err), RESTORED);
+    o.vault->keeper_count = restored_keepers; /* the restore has chosen the others in order 0 */
+    crew_must(c, sl_home_save(o.home, o.vault, o.words, &c->w.err), RESTORED);
     restored_hide(c, &slips, seed, true);
     crew_must(c,
               sl_journal_load_at(o.home, o.vault, false, SL_PATIENCE_ANSWER, NULL, &j, &c->w.err),

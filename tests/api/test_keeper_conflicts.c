@@ -130,6 +130,7 @@ static void true_keepers__are_found_among_forged_ones(void)
     forge(&c, "maker", &cellar, FLOOD);
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
+        CHECK(order == 0 || !has(&c, RESTORED, "cellar")); /* the choice is still open */
         read_journal(&c, RESTORED, order == 1);
         CHECK(strstr(c.w.heard, "in total, 38 added keepers are not used") != NULL);
         CHECK(strcmp(keeper_in(&c, RESTORED, "attic", &sets[order]).alias, "attic") == 0);
