@@ -126,12 +126,13 @@ that placeholder__is_named says ".$file.icloud" reads abroad
 
 # --- a revoked member invites to a keeper that has not heard of the revocation
 revoked_invites() {
-    old_editor && as ed keeper choose k3 keepers/3 && abroad person revoke thief &&
-        as ed ls && mv keepers/3 away && as thief keeper choose k3 mirror &&
+    abroad person revoke thief && mv keepers/3 current && old_editor &&
+        as ed keeper choose k3 current && as ed ls && mv current away &&
+        mv mirror keepers/3 && as thief keeper choose k3 keepers/3 &&
         as thief invite ed.card --out false.invite
 }
 that revoked_member__writes_an_invitation revoked_invites
 that invitation__of_a_revoked_key_is_refused leaves 5 as ed person accept false.invite --yes
 that "  and_says_why" heard "the key that wrote this invitation is revoked"
-exits 1 invitation__of_a_revoked_key_changes_no_address grep mirror ed/productions/film/vault.txt
+that invitation__of_a_revoked_key_changes_no_address grep /current ed/productions/film/vault.txt
 the_end

@@ -2,6 +2,7 @@
 sources = files(
   'added_keepers.c',
   'append_rights.c',
+  'chosen_paths.c',
   'credentials.c',
   'duplicate_names.c',
   'entry_order.c',

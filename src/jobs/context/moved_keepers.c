@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/chosen_paths.h"
 #include "context/follow_keepers.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
@@ -168,6 +169,16 @@ static bool was_shown(const struct sl_vault_open *o, const char *name,
            memcmp(sl_secret_expose(hash).at, said->says->hash, sizeof said->says->hash) == 0;
 }
 
+bool sl_moved_usable(const struct sl_vault_open *o, struct sl_journal *j,
+                     const struct sl_id *keeper, struct sl_keeper_info *to)
+{
+    const struct sl_journal_entry *move = sl_moved_last(j, keeper, to);
+    char name[SHOWN_NAME];
+
+    name_shown(keeper, name);
+    return move != NULL && (!sl_address_is_server(to->url) || was_shown(o, name, move));
+}
+
 /* A server is not called by this command: whoever holds the maker's key could have every home call
  * an address of their choice, and who is called home must see it first. */
 static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
@@ -237,7 +248,8 @@ void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         const bool moved = (shown || !server) && j->keepers[i].away && take(sl, o, i, &to);
         if (!moved && !shown)
             show(sl, o, name, &to, said, strcmp(to.url, k->url) == 0);
-        o->met_move |= server && !shown && j->keepers[i].away && was_shown(o, name, said);
+        o->met_move |= server && !shown && (j->keepers[i].away || sl_path_is_chosen(j, k)) &&
+                       was_shown(o, name, said);
         if (moved || server) /* a keeper that is found later may know a folder's newer address */
             o->tried |= 1u << i;
         *taken |= moved;

@@ -14,6 +14,10 @@
 const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct sl_id *keeper,
                                              struct sl_keeper_info *to);
 
+/* Like sl_moved_last(), but returns false also for a server that the user has not been shown. */
+bool sl_moved_usable(const struct sl_vault_open *o, struct sl_journal *j,
+                     const struct sl_id *keeper, struct sl_keeper_info *to);
+
 /* Checks that the folder `whose` (a keeper's id) exists at the address of keeper `place` and
  * contains entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the folder
  * is absent or empty. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/chosen_paths.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
@@ -35,6 +36,7 @@ static sl_rc fill_on_set(struct sl *sl, const struct sl_home_make *job, struct s
     sl_moved_assume(from->vault, from->journal);
     SL_TRY(
         sl_people_on_set(from->vault, from->vault->alias, lockers.names, lockers.count, to, err));
+    sl_chosen_paths_replace_on_set(sl, from, from->journal, to);
     SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
     return sl_sign_key_new(&to->sign, err);
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/chosen_paths.h"
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
 #include "context/later_lockers.h"
@@ -79,7 +80,7 @@ static sl_rc fill_invitation(const struct sl_inviting *in, struct secrets *texts
      * own are those of this home. */
     for (size_t n = 0; n < v->keeper_count; n++) {
         struct sl_invited_keeper *k = &i->keepers[i->keeper_count++];
-        k->info = v->keepers[n];
+        k->info = in->keepers != NULL ? in->keepers[n] : v->keepers[n];
         if (in->own && v->access[n] != NULL)
             SL_TRY(sl_secret_copy(sl_secret_expose(v->access[n]), &texts->access[n], err));
         else
@@ -330,7 +331,14 @@ static sl_rc make_with_bundle(struct inviting *i, struct sl_inviting in, const s
     if (in.as != SL_INVITED_TRUSTEE)
         SL_TRY(sl_bundle_content(&from, i->card.card.sign, &content, err));
     in.bundle = sl_buf_view(&content);
-    return sl_invitation_make(i->sl, &in, i->ret->words, err);
+    struct sl_keeper_info *keepers = malloc(sizeof in.vault->keepers);
+    SL_TRY(sl_have(keepers, err));
+    memcpy(keepers, in.vault->keepers, sizeof in.vault->keepers);
+    sl_chosen_paths_replace(i->sl, &i->open, i->journal, keepers, in.vault->keeper_count);
+    in.keepers = keepers;
+    const sl_rc rc = sl_invitation_make(i->sl, &in, i->ret->words, err);
+    free(keepers);
+    return rc;
 }
 
 static sl_rc invite(struct inviting *i, struct sl_err *err)

@@ -25,6 +25,7 @@ struct sl_inviting {
     bool own;              /* to oneself: the keepers' credentials are not reduced */
     bool short_of_room;    /* omit the encrypted locker keys, which the journal also has */
     struct sl_view bundle; /* unencrypted (journal/bundle.h), or empty */
+    const struct sl_keeper_info *keepers; /* the vault's, with other addresses; or NULL */
 };
 /* Writes the signed invitation to `plain`, which must be a fixed buffer in guarded memory. */
 sl_rc sl_invitation_plain(const struct sl_inviting *in, struct sl_buf *plain, struct sl_err *err);

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/chosen_paths.h"
 #include "context/credentials.h"
 #include "context/duplicate_names.h"
 #include "context/entry_writer.h"
@@ -291,6 +292,7 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
     sl_moved_assume(m.open.vault, m.journal);
     SL_TRY(sl_vault_new(&m.kit, err));
     SL_TRY(sl_people_on_set(m.open.vault, KIT_ALIAS, m.lockers.names, m.lockers.count, m.kit, err));
+    sl_chosen_paths_replace_on_set(sl, &m.open, m.journal, m.kit);
     SL_TRY(fill_keys(b->keys, m.kit, err));
     sl_access_warn(sl, m.kit);
 
