@@ -66,7 +66,9 @@ function nextWords(health) {
         "fill": say(_("Bring the keeper %s up to date."), health.keeper),
         "fix-keeper": say(health.obstacle === "credentials"
             ? _("This key may not write to the keeper %s. Ask the administrator to repair it.")
-            : _("The keeper %s cannot store anything. Free some space on it, or replace it."),
+            : health.obstacle === "copies"
+                ? _("Two copies of the keeper %s are connected. Unplug one.")
+                : _("The keeper %s cannot store anything. Free some space on it, or replace it."),
         health.keeper),
         "give-up": _("This backup was never finished. Back up the card again."),
         "decide": _("Ask the crew whether this roll is theirs. The administrator then decides."),

@@ -12,6 +12,7 @@
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
+#include "journal/second_copy.h"
 #include "transfer/findings.h"
 #include "transfer/upload.h"
 
@@ -79,7 +80,7 @@ static sl_rc find_waiting(const struct sl_vault_open *o, const struct sl_journal
         return SL_OK;
     SL_TRY(sl_spool_keepers(spool, o->vault, ret, err));
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].away || sl_vault_lost(o->vault, i))
+        if (j->keepers[i].away || sl_vault_lost(o->vault, i) || sl_journal_keeper_is_copied(j, i))
             *ret &= ~(1u << i);
     return SL_OK;
 }
@@ -136,14 +137,20 @@ static sl_rc record_obstacles(const struct sl_vault_open *o, const struct sl_jou
     return SL_OK;
 }
 
-static sl_rc judge(const struct sl_repaired *r, struct sl_err *err)
+static bool has_faults(const struct sl_repaired_keeper *k)
+{
+    return k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries > 0;
+}
+
+static sl_rc judge(const struct sl_journal *j, const struct sl_repaired *r, struct sl_err *err)
 {
     if (r->health.level != SL_HEALTH_GOOD)
         return sl_fail(err, sl_health_rc(&r->health),
                        _("the production's health is not good: some stored data is not verified, "
                          "at risk, damaged or possibly forged"));
     for (unsigned i = 0; i < r->keeper_count; i++)
-        if (r->keepers[i].obstacle != SL_OBSTACLE_NONE)
+        if (r->keepers[i].obstacle != SL_OBSTACLE_NONE ||
+            (sl_journal_keeper_is_copied(j, i) && has_faults(&r->keepers[i])))
             return sl_fail_kind(err,
                                 sl_fail(err, SL_E_UNSAFE, _("keeper '%s' could not be repaired"),
                                         sl_show(r->keepers[i].alias).text),
@@ -186,5 +193,5 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     ret->detail = survey.detail;
     sl_health_expect_keepers(&open, &ret->health);
     ret->ran = true;
-    return judge(ret, err);
+    return judge(j, ret, err);
 }

@@ -31,4 +31,42 @@ that "choose__says_so" heard "that were renamed: 1"
 that "choose__loses_nothing" sh -c 'test -n "$(find keepers/2/*.copy -type f)"'
 that "send__brings_what_waited" leaves 0 on_set send
 that "check__finds_all_of_it" leaves 0 abroad check
+
+# --- only the copy that is not chosen has keeper 3's shards
+that "repair__verifies_every_keeper" abroad repair
+before=$(holds keepers/3)
+cp -a keepers/3/. keepers/2/
+set -- keepers/3/*/f/*/*
+rm "$@" && : >"$1"
+that "choose__keeps_the_only_complete_file" leaves 4 abroad keeper choose k3 keepers/3
+rm "$1"
+that "choose__completes_the_chosen_copy" abroad keeper choose k3 keepers/3
+that "chosen_copy__has_every_file" test "$(holds keepers/3)" = "$before"
+health_has() { abroad --json status | grep -q "\"$1\": *\"$2\""; }
+that "chosen_copy__is_unverified" health_has level unknown
+
+# --- both copies lack a shard
+rm "$1" && cp -a keepers/3/. keepers/2/
+that "repair__writes_to_neither_copy" leaves 7 abroad repair
+that "repair__advises_a_choice" heard "Next, name the one to keep: safelight keeper choose k3"
+exits 1 "repair__does_not_call_the_keeper_lost" says "keeper lost" abroad repair
+that "health__names_the_obstacle" health_has obstacle copies
+that "choose__ends_the_obstacle" abroad keeper choose k3 keepers/3
+that "repair__then_succeeds" abroad repair
+
+# --- a folder that only this key folder uses (DEED-27)
+cp -a keepers/3 my-mirror
+that "choose__takes_another_folder" abroad keeper choose k3 my-mirror
+that "chosen_folder__is_unverified" says '"unverified_percent":34' abroad --json status
+pass_on() {
+    abroad kit camera --out new.kit --new-no-passphrase &&
+        "$SAFELIGHT" --home ed person new --name ed --out ed.card --no-passphrase &&
+        abroad invite ed.card && "$SAFELIGHT" --home ed person accept ed.invite --yes
+}
+that "kit_and_invitation__are_made" pass_on
+for file in new.kit ed/productions/film/vault.txt; do
+    that "recorded_address__is_in $file" grep -q keepers/3 "$file"
+done
+exits 1 "kit__has_no_device_name" grep "device=d" new.kit
+that "chosen_folder__stays_in_use_here" grep -q my-mirror abroad/productions/film/vault.txt
 the_end

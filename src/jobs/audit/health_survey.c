@@ -10,6 +10,7 @@
 
 #include "audit/roll_coverage.h"
 #include "journal/remembered.h"
+#include "journal/second_copy.h"
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 
@@ -366,7 +367,8 @@ static void describe_keepers(struct sl_survey *s)
         s->keepers.seats[i] = (struct sl_disk_seat){ &j->vault->keepers[i], &s->where[i] };
         s->keepers.rounds[i] = sl_findings_round(j->findings, i);
         const enum sl_repair_obstacle obstacle = sl_findings_obstacle(j->findings, i);
-        s->keepers.blocked |= obstacle != SL_OBSTACLE_NONE ? 1u << i : 0;
+        s->keepers.blocked |=
+            obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_is_copied(j, i) ? 1u << i : 0;
         s->keepers.worn |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
         if (((s->away & ~j->vault->lost) >> i & 1) != 0)
             (void)snprintf(s->detail.unreachable[s->detail.unreachable_count++],
@@ -408,6 +410,20 @@ static void name_keeper(struct sl_survey *s, size_t place, struct sl_health *ret
     ret->keeper_reached = proved > reached ? proved : reached;
 }
 
+/* Repair neither verifies nor writes a keeper with two connected copies: choosing comes first. */
+static void advise_choice(struct sl_survey *s, struct sl_health *h)
+{
+    if (h->next != SL_STEP_REPAIR && h->next != SL_STEP_ADD_KEEPER && h->next != SL_STEP_FIX_KEEPER)
+        return;
+    for (size_t i = 0; i < s->keepers.count; i++) {
+        if ((s->keepers.lost >> i & 1) != 0 || !sl_journal_keeper_is_copied(s->journal, i))
+            continue;
+        name_keeper(s, i, h);
+        h->next = SL_STEP_FIX_KEEPER;
+        s->detail.obstacle = SL_OBSTACLE_NONE;
+    }
+}
+
 sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl_err *err)
 {
     struct summary sum = { .worst_roll = SIZE_MAX, .least_margin = (int)SL_KEEPERS_MAX };
@@ -429,6 +445,7 @@ sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl
     SL_TRY(sl_survey_undecided(s, &h, &roll, &keeper, err));
     if (keeper >= 0)
         name_keeper(s, (size_t)keeper, &h);
+    advise_choice(s, &h);
     if (roll != SIZE_MAX)
         name_roll(s->journal, roll, &h);
     h.given_up = sum.given_up;

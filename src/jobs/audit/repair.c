@@ -10,6 +10,7 @@
 
 #include "audit/repair_run.h"
 #include "home/lost_keepers.h"
+#include "journal/second_copy.h"
 
 static void meet_keepers(struct repair *r)
 {
@@ -27,6 +28,8 @@ static void meet_keepers(struct repair *r)
         if (from->away || from->handle == NULL || r->care.down[i]) {
             r->away |= 1u << i;
             sl_first_line(r->care.trouble[i], sizeof r->care.trouble[i], from->trouble);
+        } else if (sl_journal_keeper_is_copied(in->journal, i)) {
+            r->blocked |= 1u << i;
         } else if (from->handle->reads_only) {
             r->blocked |= 1u << i;
             k->obstacle = SL_OBSTACLE_CREDENTIALS;
@@ -123,8 +126,9 @@ static void sum_up(const struct repair *r)
         struct sl_repaired_keeper *k = &ret->keepers[i];
         const uint64_t faults =
             k->missing_shards + k->damaged_shards + k->missing_entries + k->damaged_entries;
-        k->away = sl_has_keeper(r->away & r->wanted, i);
-        k->cached = sl_has_keeper(r->cached, i);
+        const bool copied = sl_journal_keeper_is_copied(r->care.in->journal, i);
+        k->away = sl_has_keeper(r->away & r->wanted, i) && !copied;
+        k->cached = sl_has_keeper(r->cached, i) && !copied;
         k->reached = r->cursors[i].round.reached;
         if (k->away)
             sl_first_line(k->trouble, sizeof k->trouble, r->care.trouble[i]);

@@ -37,6 +37,11 @@ void sl_misplaced_tell(struct sl *sl, const struct sl_journal *j)
         if (j->keepers[i].away || sl_keeper_is_dialled(j->keepers[i].info->url) ||
             sl_vault_reach(j->os, j->vault, i, false, &k, NULL) != SL_OK)
             continue;
+        if (k->copy[0] != '\0')
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("'%s' and '%s' are copies of the same keeper, so neither can be repaired\n"
+                      "  name the one to keep: safelight keeper choose %s FOLDER"),
+                    k->plain, k->copy, sl_typed(j->keepers[i].info->alias).text);
         sl_keeper_find_misplaced(k, &found);
         tell(sl, j->keepers[i].info->alias, &found);
     }

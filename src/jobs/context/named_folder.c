@@ -17,6 +17,7 @@
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
+#include "transfer/findings.h"
 
 #define SAMPLE_MAX    256u /* entries that are tried before a folder counts as a stranger's */
 #define NAMES_AT_ONCE 8u
@@ -206,6 +207,19 @@ static sl_rc read_journal(struct sl *sl, struct sl_vault_open *o, struct sl_keep
 
 /* ---- using it ---- */
 
+sl_rc sl_keeper_forget_rounds(struct sl_vault_open *o, size_t place, struct sl_err *err)
+{
+    SL_AUTO_FREE(findings) *findings = NULL;
+
+    if (o->vault->care_identity == NULL)
+        return SL_OK;
+    SL_TRY(sl_findings_new(o->home, o->vault, &o->voice, &findings, err));
+    const struct sl_round old = sl_findings_round(findings, place);
+    if (old.verified_since != 0 || old.began != 0)
+        sl_findings_set_round(findings, place, &(struct sl_round){ 0 });
+    return sl_findings_save(findings, err);
+}
+
 static bool stays(struct sl *sl, const struct sl_vault *v, const struct sl_keeper_info *named,
                   bool insist)
 {
@@ -248,6 +262,7 @@ sl_rc sl_named_folder_use(struct sl *sl, struct sl_vault_open *o, const char *ro
         return fail_unknown(o, &named, err);
     struct sl_keeper_info *k = &v->keepers[place], was = *k;
     if (known || !stays(sl, v, &named, insist)) {
+        SL_TRY(sl_keeper_forget_rounds(o, place, err));
         memcpy(k->url, named.url, sizeof k->url);
         memcpy(k->labels, named.labels, sizeof k->labels);
     }

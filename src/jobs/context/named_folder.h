@@ -41,3 +41,7 @@ struct sl_lent_slot {
 void sl_slot_lend(struct sl *sl, struct sl_vault *v, const char *root, const struct sl_id *id,
                   struct sl_lent_slot *ret);
 void sl_slot_return(struct sl *sl, struct sl_vault *v, const struct sl_lent_slot *slot);
+
+/* Call it before another folder becomes keeper `place`. The health is then not good until `repair`
+ * has read that folder. */
+sl_rc sl_keeper_forget_rounds(struct sl_vault_open *o, size_t place, struct sl_err *err);

@@ -116,6 +116,12 @@ static void describe(struct line l, const struct sl_health *h, const struct sl_h
 /* ---- the next step ---- */
 
 /* Writes the command of the next step, or "" if it has none that this home can run. */
+/* Only a second connected copy blocks a keeper at which no repair has failed. */
+static bool must_choose_copy(const struct sl_health *h, const struct sl_health_detail *d)
+{
+    return h->next == SL_STEP_FIX_KEEPER && d->obstacle == SL_OBSTACLE_NONE;
+}
+
 static void command_of(const struct sl_cli *c, const struct sl_health *h,
                        const struct sl_health_detail *d, char *ret)
 {
@@ -137,16 +143,25 @@ static void command_of(const struct sl_cli *c, const struct sl_health *h,
         sl_cli_command(c, "keeper add ", "NAME=PLACE", ret);
 }
 
-static void advise_on_obstacle(struct line l, const struct sl_health_detail *d, const char *keeper,
-                               const char *command)
+static void advise_on_obstacle(struct line l, const struct sl_health *h,
+                               const struct sl_health_detail *d, const char *command)
 {
+    const struct sl_cli_shown keeper = sl_cli_show(h->keeper);
+
+    if (must_choose_copy(h, d)) {
+        append(l,
+               _("; two copies of keeper '%s' are connected. Next, name the one to keep: safelight "
+                 "keeper choose %s FOLDER"),
+               keeper.text, sl_typed(h->keeper).text);
+        return;
+    }
     append(l,
            d->obstacle == SL_OBSTACLE_STORAGE
                ? _("; keeper '%s' could not store anything. Next: give it free space and write "
                    "access before you repair again")
                : _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
                    "repair it, and verify here afterwards"),
-           keeper);
+           keeper.text);
     if (command[0] != '\0')
         append(l, _(", or have the administrator add a keeper: %s"), command);
 }
@@ -211,7 +226,7 @@ static void advise(struct line l, const struct sl_health *h, const struct sl_hea
         append(l, _(". Next, copy what keeper '%s' lacks from the connected keepers: %s"),
                keeper.text, command);
         break;
-    case SL_STEP_FIX_KEEPER: advise_on_obstacle(l, d, keeper.text, command); break;
+    case SL_STEP_FIX_KEEPER: advise_on_obstacle(l, h, d, command); break;
     case SL_STEP_GIVE_UP:
         append(l,
                _("; the key that offloaded it is revoked. Next, unless that machine can still run "
@@ -293,7 +308,8 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const str
     sl_json_bool(p, "restorable", h->restorable);
     sl_cli_pen_name(p, "keeper", "keeper64", h->keeper);
     sl_json_i64(p, "keeper_reached", h->keeper_reached);
-    sl_json_word(p, "obstacle", sl_cli_obstacle_name(d->obstacle));
+    sl_json_word(p, "obstacle",
+                 must_choose_copy(h, d) ? "copies" : sl_cli_obstacle_name(d->obstacle));
     sl_json_u64(p, "undecided", d->undecided);
     sl_json_word(p, "entry", d->entry);
     sl_json_array(p, "unreachable");

@@ -15,6 +15,7 @@
 #include "base/mounts.h"
 #include "format/setup.h"
 #include "keeper/internal.h"
+#include "keeper/other_copies.h"
 
 #define SEEN_MAX 16u /* more copies are not told apart, and there are too many anyway */
 
@@ -150,8 +151,8 @@ static sl_rc choose_one(void *who, struct dir_copy *copy, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned *ret,
-                       struct sl_err *err)
+static sl_rc visit_copies(const struct sl_keeper_at *at, const char *root, bool renames,
+                          unsigned *ret, struct sl_err *err)
 {
     const struct sl_os *os = at->os;
     SL_AUTO_FD fd = { os, os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0) };
@@ -161,13 +162,23 @@ sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned
     if (fd.fd < 0)
         return sl_fail_errno(err, _("cannot open folder '%s'"), plain);
     sl_id_text(at->folder, name);
-    struct choice c = { .os = os, .name = name, .root = id_of(os, fd.fd) };
-    SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err)); /* before anything changes */
+    struct choice c = { .os = os, .name = name, .root = id_of(os, fd.fd), .renames = renames };
+    SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err));
     if (c.chosen == 0)
         return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"), plain);
-    c.others = 0;
-    c.renames = true;
-    SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err));
     *ret = c.others;
     return SL_OK;
+}
+
+sl_rc sl_keeper_count_others(const struct sl_keeper_at *at, const char *root, unsigned *ret,
+                             struct sl_err *err)
+{
+    return visit_copies(at, root, false, ret, err);
+}
+
+sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned *ret,
+                       struct sl_err *err)
+{
+    SL_TRY(sl_keeper_count_others(at, root, ret, err)); /* before anything changes */
+    return visit_copies(at, root, true, ret, err);
 }

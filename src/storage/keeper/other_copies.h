@@ -2,7 +2,7 @@
  *
  * A folder keeper may hold an object outside its proper place: in a second copy of the keeper's
  * folder, or under a name that a sync client gave it ("ac (1)/NAME", "NAME (conflicted copy)").
- * Reads and listings include these files. Both functions do nothing for a server.
+ * Reads and listings include these files. A server has none.
  */
 #pragma once
 
@@ -23,3 +23,7 @@ struct sl_misplaced_files {           /* only objects that are not in their prop
 };
 /* Searches the whole keeper. */
 void sl_keeper_find_misplaced(struct sl_keeper *k, struct sl_misplaced_files *ret);
+
+/* Counts the copies that sl_keeper_choose() would rename, and fails as it would. */
+sl_rc sl_keeper_count_others(const struct sl_keeper_at *at, const char *root, unsigned *ret,
+                             struct sl_err *err);

@@ -25,3 +25,10 @@ sl_rc sl_journal_get_entry(const struct sl_journal *j, struct sl_keeper *k,
             return SL_OK;
     return sl_keeper_get(k, name, 0, SL_SLIP_BYTES, to, err);
 }
+
+bool sl_journal_keeper_is_copied(const struct sl_journal *j, size_t place)
+{
+    const struct sl_keeper *k = j->keepers[place].handle;
+
+    return k != NULL && k->copy[0] != '\0';
+}
