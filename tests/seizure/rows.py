@@ -487,9 +487,7 @@ ROWS: list[tuple[str, Row | str]] = [
         {"What other key folders hold": LOCKERS | PERSON | {"key: care", "shares: 1"}})),
     ("**a recovery phrase**, with one keeper that has its owner's recovery record", Row(
         by_words,
-        {"What that person's key folder decrypts":
-         {"key: person", "key: care", "name of a keeper", "name of a locker",
-          "name of a person"}},
+        {"What that person's key folder decrypts": CARE | PERSON},
         {"An original trustee's share": {"shares: 1"}})),
     ("**one trustee's key folder, unlocked**", Row(
         lambda world: world.found("t1", "one/homes/t1", "one/keepers"),
