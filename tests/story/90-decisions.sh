@@ -62,4 +62,25 @@ that "  and_counts" exports 5 court "$one"
 that "  but_allows_nothing_new" exports 5 fund "$one"
 that the_witness__consents_again abroad record sort "$one" --may court
 that "  and_is_exported" exports 0 court "$one"
+
+# --- the writer's invitation is lost with a disk, and the other disks are replaced one by one
+unknown_key_withdraws() {
+    rm -rf keepers abroad on-set friend friend.* && found 4 1 && echo text >text.txt &&
+        one=$(abroad record add text.txt --to sound 2>&1 | grep -owE '[0-9a-f]{12}' | head -n 1) &&
+        abroad record sort "$one" --heard self --may court && cp -a abroad elsewhere &&
+        friend person new --name friend --out friend.card --no-passphrase && unplug 2 3 4 &&
+        abroad invite friend.card --grant sound && friend person accept friend.invite &&
+        rm -rf abroad keepers/1 && mv elsewhere abroad && abroad keeper lost k1 && plug 2 &&
+        rm -r friend/productions/film/seen && leaves 6 friend record sort "$one" --may nobody
+}
+held_back_without() { # KEEPER
+    rm -rf "keepers/$1" && abroad keeper lost "k$1" && exports 5 court && heard "unknown key"
+}
+that an_unknown_key__withdraws_at_one_disk unknown_key_withdraws
+plug 3
+that fill__copies_the_withdrawal abroad keeper fill k3
+that "  which_outlives_its_disk" held_back_without 2
+plug 4
+that repair__copies_it_too abroad repair
+that "  and_it_still_counts" held_back_without 3
 the_end

@@ -12,6 +12,7 @@
 #include "audit/health_survey.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/decisions.h"
 #include "pipeline/threads.h"
 
 #define BATCH 32u /* entries; a remote keeper reads them in about 15 seconds */
@@ -40,6 +41,19 @@ static int by_position(const void *a, const void *b, void *nobody)
     return (x->position > y->position) - (x->position < y->position);
 }
 
+/* Without the locker's key, a withdrawal looks like any other entry about a testimony. */
+bool sl_entry_is_maintained(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    const struct sl_journal_session s = sl_session_at(j, e->session);
+    uint8_t hash[SL_SHA256_BYTES];
+
+    if (s.role != 0)
+        return true;
+    if (e->kind != SL_ENTRY_TELLING || !sl_decision_applies(e) || s.outranked)
+        return false;
+    return sl_journal_hash(j, e, hash, NULL) != SL_OK || sl_decision_on(j, e, hash) != SL_REJECTED;
+}
+
 static sl_rc list_stops(const struct sl_journal *j, const struct sl_entry_round *round,
                         struct sl_table *ret, struct sl_err *err)
 {
@@ -47,7 +61,7 @@ static sl_rc list_stops(const struct sl_journal *j, const struct sl_entry_round 
         const struct sl_journal_entry e = sl_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
         struct stop stop = { .entry = i };
-        if (sl_session_at(j, e.session).role == 0 ||
+        if (!sl_entry_is_maintained(j, &e) ||
             (round->skipped != NULL && sl_table_number(round->skipped, e.session) != 0) ||
             (round->wanted != NULL && !round->wanted(round->who, &e)))
             continue;

@@ -44,8 +44,12 @@ struct sl_entry_round {
     bool finished;  /* every entry up to `to` has been visited */
 };
 
-/* Visits the entries of all authorised and formerly authorised authors. `c` comes from
- * sl_care_begin(). A keeper that fails to answer is not asked again in this run. */
+/* Returns whether the entry is verified and copied: every entry of an authorised or formerly
+ * authorised author, and any that may be an unknown key's withdrawal of consent (DEED-32). */
+bool sl_entry_is_maintained(const struct sl_journal *j, const struct sl_journal_entry *e);
+
+/* Visits those entries. `c` comes from sl_care_begin(). A keeper that fails to answer is not
+ * asked again in this run. */
 sl_rc sl_care_verify_entries(struct care *c, struct sl_entry_round *round, struct sl_err *err);
 
 /* check_entries.c: reads and verifies one keeper's copy, and fills *copy if it is good. Only one

@@ -204,7 +204,7 @@ static sl_rc fill_entries(struct care *c, struct sl_err *err)
     SL_TRY(sl_table_grow(&c->lacking, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (sl_session_at(j, e.session).role != 0) /* strangers' entries are given to nobody */
+        if (sl_entry_is_maintained(j, &e))
             SL_TRY(look_for_entry(c, &e, err));
     }
     SL_TRY(sl_care_verify_entries(c, &round, err));

@@ -141,7 +141,7 @@ sl_rc sl_repair_copy_entries(struct repair *r, struct sl_err *err)
     SL_TRY(sl_table_grow(&r->entry_read, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (sl_session_at(j, e.session).role != 0) /* strangers' entries are given to nobody */
+        if (sl_entry_is_maintained(j, &e))
             count_needed(r, &e);
     }
     while (!r->dry_run && !s.round.finished) {
