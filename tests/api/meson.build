@@ -15,13 +15,13 @@ long_tests = ['repair', 'repair_worlds',
   'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'out_memory', 'homes',
   'in_many', 'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers']
 fault_tests = ['in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
-  'in_again_faults', 'seized_kill', 'in_unplug_hunt', 'windows_cuts']
+  'in_again_faults', 'seized_kill', 'in_unplug_hunt', 'windows_cuts', 'apart_faults']
 unfilled = ['repair', 'repair_worlds', 'out_memory',
   'in_clips', 'in_last', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes',
   'in_kill', 'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill',
   'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
   'homes', 'people', 'one_key', 'later_lockers', 'out_salvage', 'seized_kill',
-  'in_unplug', 'in_unplug_hunt', 'windows', 'windows_cuts']
+  'in_unplug', 'in_unplug_hunt', 'windows', 'windows_cuts', 'apart_faults']
 
 lost_pages = executable('test_api_lost_pages', 'test_lost_pages.c', include_directories: '..',
   dependencies: module_dep[module], c_args: unoptimised, link_with: xml_direct,
