@@ -10,6 +10,7 @@
 #include "api/command_helpers.h"
 #include "api/holdings.h"
 #include "audit/check_journal.h"
+#include "audit/given_up.h"
 #include "base/message.h"
 #include "card/card.h"
 #include "context/misplaced_files.h"
@@ -213,6 +214,10 @@ static sl_rc check_one(struct checking *k, const struct sl_roll *roll, struct sl
     const sl_rc rc = (k->recall ? sl_vault_recall : sl_care_check)(k->in, roll, k->one, &why);
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
         return sl_fail(err, rc, "%s", why.text);
+    if (rc == SL_E_BROKEN && sl_roll_is_given_up(k->in->journal, roll))
+        sl_verdict_take_back(&k->one->verdict, "given-up", _("damaged, and given up as lost"),
+                             _("this roll was given up as lost; unless a later roll of the card is "
+                               "safe, offload the card again"));
     if (k->journal.rc != SL_OK)
         withdraw_verdict(k->one, "journal",
                          _("other journal entries are damaged, and restoring this roll may need "

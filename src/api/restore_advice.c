@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "audit/given_up.h"
 #include "base/message.h"
 #include "journal/unsent_entries.h"
 #include "transfer/ledger_verified.h"
@@ -95,7 +96,15 @@ void sl_restore_explain(const struct sl_vault_open *o, const struct sl_journal *
             _("%s\n"
               "  connect the keepers that may have the missing data, and restore again: %s"),
             cause.text, names);
-    if (roll->packs > 0)
+    const struct sl_err so_far = *why;
+    if (sl_roll_is_given_up(j, roll))
+        (void)sl_fail(
+            why, cause.rc,
+            _("%s\n"
+              "  roll '%s' was given up as lost: use a later roll of its card, or offload "
+              "the card again"),
+            so_far.text, roll->name);
+    else if (roll->packs > 0)
         explain_gaps(o, j, roll, lacked, r, why);
 }
 

@@ -57,6 +57,12 @@ that fill__succeeds_again leaves 0 abroad keeper fill k2
 that "  and_says_what_it_left_out" heard "given up"
 that status__is_content leaves 0 abroad status
 exits 1 "  and_advises_nothing_for_the_attempt" grep -E "keeper fill|safelight repair" .heard
+no_futile_advice() {
+    leaves 4 abroad "$@" && heard "given up" &&
+        ! grep -E "safelight (keeper fill|repair|send)" .heard
+}
+that check__says_that_it_was_given_up no_futile_advice check
+that restore__says_so_too no_futile_advice restore camera out
 unplug 3
 exits 6 the_laptop__sends_after_all on_set send
 that the_roll__counts_again health_is weak reconnect
@@ -70,4 +76,18 @@ plug 2
 that the_rest__arrives on_set send
 exits 7 a_small_budget__reads_half_of_the_roll abroad repair --budget 4M
 that the_round__covers_it_over_two_runs abroad repair --budget 4M
+
+office_is_raided() {
+    start 3 1 && cp -a abroad elsewhere && unplug 1 2 &&
+        abroad kit camera --out other.kit --new-no-passphrase &&
+        abroad kit camera --out cam.kit --new-no-passphrase && plug 1 2 &&
+        "$SAFELIGHT" --home crew offload A001 --kit cam.kit --to camera --roll A001 &&
+        rm -rf abroad keepers/3 && mv elsewhere abroad && abroad keeper lost k3
+}
+that the_office__is_lost_with_the_entries_of_another_kit office_is_raided
+exits 4 repair__reports_the_loss abroad repair
+that check__reports_it_too leaves 4 abroad check
+that "  and_names_the_way_out" heard "repair --lost-entries"
+that "  which_works" abroad repair --lost-entries
+that "  and_makes_the_card_safe" abroad check
 the_end

@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/remembered.h"
+#include "transfer/findings.h"
 
 /* The check of a roll reads every entry of these sessions. */
 static sl_rc mark_rolls(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
@@ -73,6 +74,8 @@ static sl_rc verify(struct care *c, struct sl_checked_journal *ret, struct sl_er
     /* An entry that this home has never read is known only from the entries that refer to it. */
     if (all_answered && __builtin_add_overflow(ret->lost, j->missing, &ret->lost))
         ret->lost = UINT64_MAX;
+    const uint64_t given_up = sl_findings_given_up_entries(j->findings);
+    ret->lost -= given_up < ret->lost ? given_up : ret->lost;
     return SL_OK;
 }
 
@@ -92,10 +95,12 @@ static sl_rc judge(const struct sl_checked_journal *found, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN,
                        N_("%ju journal entry is damaged or missing at every keeper\n"
                           "  if you have an older copy of a keeper, connect it and run: safelight "
-                          "repair",
+                          "repair\n"
+                          "  if not, stop counting the loss: safelight repair --lost-entries",
                           "%ju journal entries are damaged or missing at every keeper\n"
                           "  if you have an older copy of a keeper, connect it and run: safelight "
-                          "repair",
+                          "repair\n"
+                          "  if not, stop counting the loss: safelight repair --lost-entries",
                           found->lost),
                        (uintmax_t)found->lost);
     if (found->weak > 0)

@@ -231,6 +231,8 @@ static void say_lacks(const struct sl_facts *f, const struct sl_standing *k, con
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
               "both it and the spool were full, or data that waited in the spool is gone"),
             alias);
+    else if (f->unbuilt_packs > 0) /* a fill would fail */
+        sl_verdict_add(v, word, _("keeper '%s' is missing part of this roll"), alias);
     else if (k->shards + k->slips > 0)
         sl_verdict_add(v, word,
                        _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"),

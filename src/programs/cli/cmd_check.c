@@ -93,8 +93,18 @@ static void print_roll(struct sl_cli_out *o, const struct sl_checked *r, const c
         sl_cli_print_verdict(o, &r->verdict);
 }
 
+static bool is_given_up(const struct sl_verdict *v)
+{
+    for (unsigned i = 0; i < v->reason_count; i++)
+        if (strcmp(v->reason_kinds[i], "given-up") == 0)
+            return true;
+    return false;
+}
+
 static void warn_of_keepers(struct sl_cli_out *o, const struct sl_checked *r)
 {
+    if (is_given_up(&r->verdict)) /* the warnings advise a repair */
+        return;
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
         struct sl_keeper_report as = { .lost = k->lost,
