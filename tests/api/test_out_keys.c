@@ -97,6 +97,8 @@ static void restore__believes_nothing_of_another_production(void)
     insider_end(&theirs);
     insider_end(&ours);
     nothing_comes(&w, SL_E_MISSING, "there is no roll 'camera/A001'");
+    /* Without its own copies, the key folder counts only the entries that the keepers have. */
+    CHECK_EQ(unlink(world_path(&w, "abroad/productions/film/seen/remembered.age")), 0);
     CHECK_EQ(world_status(&w, NULL, &status), SL_OK);
     CHECK_EQ(status.entries, 0);
     CHECK(status.foreign_slips > 0);

@@ -24,18 +24,23 @@ static void gaps__are_the_same_by_question_and_by_list(void)
         SL_AUTO_FREE(journal) *j = NULL;
         os_fault_start(&os, FAULT_BIT(CALL_LIST), FAULT_ERRNO, 0, 0);
         CHECK_EQ(sl_journal_load(&os.os, p.pen.vault, true, NULL, &j, NULL), SL_OK);
-        const uint64_t lists = atomic_load(&os.calls);
         j->packs += UINT64_C(1000000) * many; /* as if those of other rolls lay at the keepers */
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gap gap;
+            /* A keeper that misses a shard searches for misplaced files, but only once. */
+            if (want[place].lacks + want[place].cut > 0)
+                CHECK_EQ(sl_restore_gap(j, place, &memory, COPY(sl_roll_at(j, j->roll_count)), &gap,
+                                        NULL),
+                         SL_OK);
+            const uint64_t lists = atomic_load(&os.calls);
             CHECK_EQ(
                 sl_restore_gap(j, place, &memory, COPY(sl_roll_at(j, j->roll_count)), &gap, NULL),
                 SL_OK);
             CHECK_EQ(gap.lacks, want[place].lacks);
             CHECK_EQ(gap.cut, want[place].cut);
             CHECK_EQ(gap.unfilled, 0);
+            CHECK_EQ(atomic_load(&os.calls) == lists, many > 0);
         }
-        CHECK_EQ(atomic_load(&os.calls) == lists, many > 0);
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gaps all = { 0 };
             CHECK_EQ(sl_restore_gaps(j, place, &memory, &all, NULL), SL_OK);
