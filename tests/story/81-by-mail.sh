@@ -132,8 +132,15 @@ rolled_back() {
     mv keepers keepers.before && mv keepers.now keepers
     return "$status"
 }
-warned() {
-    far ana mail open "journal$sent" --yes && cp -a homes/ana homes/ana2 &&
+passed_on() {
+    far ana mail open "journal$sent" --yes && cp -a homes/ana homes/ana3 &&
+        rolled_back near ana3 mail make --out from-ana3 && cp -a homes/cy homes/cy3 &&
+        far cy3 mail open from-ana3 --yes &&
+        gives error_kind mail-revoked far cy3 mail open stolen --yes
+}
+that "a_remembered_revocation__is_passed_on_although_the_keepers_hide_it" passed_on
+warned() { # without the remembered copy
+    cp -a homes/ana homes/ana2 && rm homes/ana2/productions/*/seen/remembered.age &&
         rolled_back near ana2 mail make --out from-ana2 && [ "$(field missing .json)" -gt 0 ]
 }
 that "an_opened_file__shows_what_the_keepers_hide" warned
