@@ -58,7 +58,7 @@ static void revoked_key__cannot_have_a_new_locker_replaced(void)
 static void name_with_two_keys__is_refused_and_the_key_is_accepted(void)
 {
     SL_AUTO_CLEAR(seized_done) done = { 0 };
-    struct sl_vault stranger = { .role = SL_ROLE_CAPTURE };
+    SL_AUTO_FREE(vault) *stranger = NULL;
     char key[sizeof done.key];
     struct inside in;
     struct crew c;
@@ -66,10 +66,11 @@ static void name_with_two_keys__is_refused_and_the_key_is_accepted(void)
     crew_whole(&c, 1, 1);
     CHECK_EQ(crew_seized(&c, NULL, "t1", &done), SL_E_REFUSED);
     CHECK_EQ(done.role, SL_SEIZED_TRUSTEE);
-    CHECK_EQ(sl_sign_key_new(&stranger.sign, NULL), SL_OK);
+    crew_must(&c, sl_vault_new(&stranger, &c.w.err), "a kit");
+    stranger->role = SL_ROLE_CAPTURE;
+    CHECK_EQ(sl_sign_key_new(&stranger->sign, NULL), SL_OK);
     inside_enter(&in, &c, "maker");
-    inside_must(&in, sl_scribe_announce(in.sl, &in.o, NULL, &stranger, CREW_EDITOR, &in.err),
-                "kit");
+    inside_must(&in, sl_scribe_announce(in.sl, &in.o, NULL, stranger, CREW_EDITOR, &in.err), "kit");
     inside_leave(&in);
     CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_E_USAGE);
     CHECK(!done.revoked && done.role == SL_SEIZED_NOBODY);
@@ -83,7 +84,6 @@ static void name_with_two_keys__is_refused_and_the_key_is_accepted(void)
     CHECK_EQ(crew_later_lockers(&c), 0);
     CHECK_EQ(crew_seized(&c, NULL, key, &done), SL_OK);
     CHECK(done.revoked && done.role == SL_SEIZED_MEMBER && done.locker_count == 2);
-    sl_secret_free(stranger.sign.bytes);
     crew_end(&c);
 }
 
