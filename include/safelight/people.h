@@ -166,7 +166,7 @@ sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char
 /* sl_kit_decide() records the administrator's decision on a roll, or on a withdrawal of consent,
  * that was written with a revoked or unknown key. `entry` and the errors are as above. Nothing is
  * deleted, and rejected work can still be accepted later. */
-enum sl_decision { /* stored: see docs/format/deeds.md */
+enum sl_decision { /* stored: see docs/format/access-entries.md */
                    SL_DECISION_ACCEPT = 1,
                    SL_DECISION_REJECT = 2,
                    SL_DECISION_REJECT_KEY =

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One deed of each kind, made from fixed bytes: what the tests damage and docs/format/deeds.md
- * shows.
+ * One deed of each kind, made from fixed bytes: what the tests damage and
+ * docs/format/access-entries.md shows.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A page of blinded lines and its proofs; and the worked example of docs/format/dated.md, which a
- * program of its own made.
+ * A page of blinded lines and its proofs; and the worked example of docs/format/timestamps.md,
+ * which a program of its own made.
  */
 #include "base/hex.h"
 #include "fixed.h"
@@ -104,7 +104,7 @@ static void is_hex(const uint8_t bytes[SL_SHA256_BYTES], const char *want)
 
     sl_hex_write(view_of(bytes, SL_SHA256_BYTES), text);
     check_that(strcmp(text, want) == 0, want, __FILE__, __LINE__);
-    fixed_page_holds("dated", want);
+    fixed_page_holds("timestamps", want);
 }
 
 /* DATED-2, DATED-3: made by a program in Python from the page alone. */

@@ -164,7 +164,7 @@ static void example__slip(void)
     say_sum("the body as it is sealed", e.slip.body);
     say_sum("the content", sl_buf_view(&plain));
     say_sum("the slip", view_of(sealed, sizeof sealed));
-    page_holds_it("slip");
+    page_holds_it("stored-entry");
     sl_age_identity_free(care);
     clear_entry(&e);
 }
@@ -356,7 +356,7 @@ static void example__bodies(void)
     fixed_public(FIXED_AUTHOR, author.key);
     CHECK_EQ(sl_author_write(&author, &b, NULL), SL_OK);
     dump("author", sl_buf_view(&b));
-    page_holds_it("bodies");
+    page_holds_it("production-entries");
 }
 
 static void example__founding_with_a_quorum(void)
@@ -373,7 +373,7 @@ static void example__founding_with_a_quorum(void)
     fixed_quorum(&founding);
     CHECK_EQ(sl_founding_write(&founding, &b, NULL), SL_OK);
     dump("behind the lockers", view_of(b.at + common, b.len - common));
-    page_holds_it("bodies");
+    page_holds_it("production-entries");
 }
 
 /* One deed of each kind, as deed.h makes it. */
@@ -390,7 +390,7 @@ static void example__deeds(void)
             dump(deed_names[i], sl_buf_view(&b));
         }
     }
-    page_holds_it("deeds");
+    page_holds_it("access-entries");
 }
 
 static void example__checkpoint(void)
@@ -413,7 +413,7 @@ static void example__checkpoint(void)
     CHECK_EQ(sl_checkpoint_read(sl_buf_view(&b), &back, NULL), SL_OK);
     CHECK(back.entries == 100 && back.bytes == 12345 && back.first_pack == 20);
     dump("checkpoint", sl_buf_view(&b));
-    page_holds_it("bodies");
+    page_holds_it("production-entries");
 }
 
 static void example__verdict(void)
@@ -430,7 +430,7 @@ static void example__verdict(void)
     CHECK_EQ(sl_verdict_care_write(&v, &b, NULL), SL_OK);
     CHECK_EQ(sl_verdict_care_read(sl_buf_view(&b), &back, NULL), SL_OK);
     dump("verdict", sl_buf_view(&b));
-    page_holds_it("bodies");
+    page_holds_it("production-entries");
 }
 
 static void example__qualification(void)
@@ -442,7 +442,7 @@ static void example__qualification(void)
     begin();
     CHECK_EQ(sl_qualification_write(&q, &b, NULL), SL_OK);
     dump("qualification", sl_buf_view(&b));
-    page_holds_it("bodies");
+    page_holds_it("production-entries");
 }
 
 static void example__age(void)

@@ -127,7 +127,7 @@ static void example__stands_on_the_page(void)
             used += (size_t)snprintf(block + used, sizeof block - used, "%04zx  %s\n", at, text);
         }
     }
-    (void)snprintf(path, sizeof path, "%s/docs/format/voice.md", source != NULL ? source : ".");
+    (void)snprintf(path, sizeof path, "%s/docs/format/signers.md", source != NULL ? source : ".");
     FILE *f = fopen(path, "re");
     CHECK(f != NULL);
     if (f == NULL)

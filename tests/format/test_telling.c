@@ -187,7 +187,7 @@ static void example__stands_on_the_page(void)
     sl_sha256_of(sl_buf_view(&b), sum);
     sl_hex_write(view_of(sum, sizeof sum), text);
     (void)snprintf(block + used, sizeof block - (size_t)used, "SHA-256 of it:\n%s\n", text);
-    fixed_page_holds("telling", block);
+    fixed_page_holds("testimony", block);
 }
 
 int main(void)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The keys of a way back, as docs/format/back.md has them (made there by another hand, in Python),
- * and a slip that opens by one of them alone.
+ * The keys of a way back, as docs/format/recovery-record.md has them (made there by another hand,
+ * in Python), and a slip that opens by one of them alone.
  */
 #include "base/hex.h"
 #include "format/recovery_keys.h"

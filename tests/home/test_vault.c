@@ -49,7 +49,7 @@ static void vault__reads_what_it_wrote(void)
     CHECK_EQ(sl_vault_locker_of(back, &v->lockers[1].id, 1), -1);
 }
 
-/* The worked example of docs/format/vault.md: a kit for the production of bodies.md. */
+/* The worked example of docs/format/vault.md: a kit for the production of production-entries.md. */
 static struct sl_vault *kit_of_the_page(void)
 {
     SL_AUTO_CLEAR(buf) founding = sl_buf_upto(4096);

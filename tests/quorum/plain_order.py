@@ -1,11 +1,11 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Follows the worked examples of docs/format/order.md from the pages alone: judges the yes, deals
+"""Follows the worked examples of docs/format/motions.md from the pages alone: judges the yes, deals
 as trustees 1 and 2 of quorum.md's example, opens what the new trustees were dealt, adds it up, and
 opens the locker that was sealed to the old ones with new shares 2 and 3. Prints the opened
 identity.
 
-usage: plain_order.py quorum.md order.md
+usage: plain_order.py quorum.md motions.md
 """
 import ctypes
 import hashlib

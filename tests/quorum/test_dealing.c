@@ -5,7 +5,7 @@
  */
 #include "heirs.h"
 
-enum { /* docs/format/order.md, "Dealt" */
+enum { /* docs/format/motions.md, "Dealt" */
        DEAL_NUMBER = 14,
        DEAL_NEED = 15,
        DEAL_ZERO = 17,

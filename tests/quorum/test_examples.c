@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The worked examples of docs/format/quorum.md and order.md, made again from fixed keys and the
+ * The worked examples of docs/format/quorum.md and motions.md, made again from fixed keys and the
  * fixed stream: the page must hold exactly the block that comes out here. A block that differs is
  * printed, to be looked at before it is pasted: a change of these bytes is a change of the format.
  * With a folder as its argument it writes the things of the example there, each to a file: fuzz
@@ -158,13 +158,13 @@ static void example__order(void)
     begin();
     say("%.*s", (int)out.len, (const char *)out.at);
     keep("maker", sl_buf_view(&out));
-    page_holds_it("order.md");
+    page_holds_it("motions.md");
     heirs_new(&h, &s.quorum, 2, 3, 2 | 4);
     heirs_text(&h.order, &out);
     begin();
     say("%.*s", (int)out.len, (const char *)out.at);
     keep("trustees", sl_buf_view(&out));
-    page_holds_it("order.md");
+    page_holds_it("motions.md");
 
     fixed_start();
     out.len = 0;
@@ -172,7 +172,7 @@ static void example__order(void)
              SL_OK);
     begin();
     dump("a yes", sl_buf_view(&out));
-    page_holds_it("order.md");
+    page_holds_it("motions.md");
 
     fixed_start();
     begin();
@@ -182,7 +182,7 @@ static void example__order(void)
     out.len = 0;
     CHECK_EQ(sl_quorum_write(&new.quorum, &out, NULL), SL_OK);
     dump("new quorum", sl_buf_view(&out));
-    page_holds_it("order.md");
+    page_holds_it("motions.md");
     out.len = 0;
     CHECK_EQ(
         sl_yes_write(&s.quorum, &s.shares[1], &s.keys[1], h.order.hash, &new.quorum, &out, NULL),
@@ -229,7 +229,7 @@ static void example__opens_by_the_page_alone(void)
 /* YES-1, DEAL-2 to DEAL-5: the same of what new trustees are dealt. */
 static void example__is_dealt_on_by_the_page_alone(void)
 {
-    opens_by("plain_order.py", "docs/format/quorum.md docs/format/order.md");
+    opens_by("plain_order.py", "docs/format/quorum.md docs/format/motions.md");
 }
 
 int main(int argc, char **argv)

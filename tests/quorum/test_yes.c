@@ -5,7 +5,7 @@
 #include "quorum/vote.h"
 #include "scene.h"
 
-enum { /* docs/format/order.md, "Yes" */
+enum { /* docs/format/motions.md, "Yes" */
        YES_ANSWER = 14,
        YES_BLOCK = YES_ANSWER + SL_ANSWER_BYTES + 2,
        ANS_SAYS = 17,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What whoever has a home and its passphrase reads there (docs/format/home.md), and what whoever
-has the care key reads with the keepers (docs/format/slip.md, session.md). By the pages, not by our
-code; only age files are opened by the program.
+has the care key reads with the keepers (docs/format/stored-entry.md, session.md). By the pages,
+not by our code; only age files are opened by the program.
 """
 import pathlib
 import subprocess

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * VOICE.txt: word for word what docs/format/voice.md says, and nothing else is read.
+ * VOICE.txt: word for word what docs/format/signers.md says, and nothing else is read.
  */
 #include "speakers.h"
 
@@ -32,7 +32,7 @@ static void voice__is_word_for_word_that_of_the_page(void)
     char path[4096];
 
     speakers_new(&s, 3, 5);
-    (void)snprintf(path, sizeof path, "%s/docs/format/voice.md", source != NULL ? source : ".");
+    (void)snprintf(path, sizeof path, "%s/docs/format/signers.md", source != NULL ? source : ".");
     FILE *f = fopen(path, "re");
     CHECK(f != NULL);
     if (f != NULL) {

@@ -124,7 +124,7 @@ dealings_open() {
             as late entry verify "entry-$entry" --body "dealt-$entry" || return 1
         python3 -c 'import sys
 dealt = sys.stdin.buffer.read()
-at = 56 + 32 * dealt[15]  # docs/format/order.md: the age file for trustee 1
+at = 56 + 32 * dealt[15]  # docs/format/motions.md: the age file for trustee 1
 sys.stdout.buffer.write(dealt[at + 2:][:int.from_bytes(dealt[at:at + 2], "little")])' \
             <"dealt-$entry" | age -d -i homes/key/identity.txt | grep -aq SLVALUE &&
             opened=$((opened + 1))

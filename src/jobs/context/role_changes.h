@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Applies passed motions to this home. Its owner may have become or ceased to be the administrator,
- * or the trustees may have been replaced, so that a share must be wiped (docs/format/order.md).
+ * or the trustees may have been replaced, so that a share must be wiped (docs/format/motions.md).
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Checks an invitation against the journal. Anybody can pass on an invitation, an administrator may
- * have been replaced, and only the journal says who belongs to the production (docs/format/back.md,
- * BACK-2).
+ * have been replaced, and only the journal says who belongs to the production
+ * (docs/format/recovery-record.md, BACK-2).
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Recovery records. A recovery record is an invitation to oneself that is stored at every keeper
- * and can be decrypted with the person's recovery phrase alone (docs/format/back.md). A person
- * stores it while they have a home, and uses it after losing everything.
+ * and can be decrypted with the person's recovery phrase alone (docs/format/recovery-record.md). A
+ * person stores it while they have a home, and uses it after losing everything.
  */
 #pragma once
 

@@ -2,7 +2,7 @@
  *
  * The film-makers' signers file as a home knows it: which signing key each trustee announced, the
  * first valid VOICE.txt of these trustees (which is never replaced), and who has signed a text
- * (docs/format/voice.md). New trustees have their own signers file, which succeeds the previous
+ * (docs/format/signers.md). New trustees have their own signers file, which succeeds the previous
  * one.
  */
 #pragma once

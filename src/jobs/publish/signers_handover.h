@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * New trustees have their own signers file, and the previous trustees sign it, so that anybody who
- * has the previous file can verify the new one (docs/format/voice.md, VOICE-14 to VOICE-16).
+ * has the previous file can verify the new one (docs/format/signers.md, VOICE-14 to VOICE-16).
  */
 #pragma once
 

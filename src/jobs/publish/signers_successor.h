@@ -2,7 +2,7 @@
  *
  * Handles a text whose signers are not in the reader's signers file because the trustees were
  * replaced. The new VOICE.txt, signed by the previous trustees, may be in the same folder
- * (docs/format/voice.md, VOICE-15).
+ * (docs/format/signers.md, VOICE-15).
  */
 #pragma once
 

@@ -13,7 +13,7 @@
 #
 # Exit status: 0 verified; 1 not verified; 2 the check could not be made.
 #
-# The chain of proof (docs/format/dated.md has the details):
+# The chain of proof (docs/format/timestamps.md has the details):
 #
 #   N/text.txt, N/1.jpg        a text or a file of statement N
 #   N/text.bin, N/1.jpg.bin    its proof, which contains the text, or the file's name and SHA-256

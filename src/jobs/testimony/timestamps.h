@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Timestamps, which prove that a testimony existed by a date. Declares the pages of hashes (lines)
- * that RFC 3161 timestamp authorities have signed (docs/format/dated.md), and the list of those
- * authorities.
+ * that RFC 3161 timestamp authorities have signed (docs/format/timestamps.md), and the list of
+ * those authorities.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The parts of `record verify`. It applies the same rules as check.sh, in the same three steps: the
- * export's file names, its timestamped pages, and its texts and files (docs/format/dated.md).
+ * export's file names, its timestamped pages, and its texts and files (docs/format/timestamps.md).
  */
 #pragma once
 

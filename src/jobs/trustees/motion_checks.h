@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Checks whether the current trustees can approve a motion, and warns them before they do
- * (docs/format/order.md).
+ * (docs/format/motions.md).
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Replaces the trustees: tracks the progress of a motion for new trustees, and performs the steps
- * of the old and new trustees (docs/format/order.md). The old trustees re-share their shares, the
+ * of the old and new trustees (docs/format/motions.md). The old trustees re-share their shares, the
  * new ones combine the pieces and accept, and then the old ones hand over.
  */
 #pragma once

@@ -2,7 +2,7 @@
  *
  * Proposes, lists and votes on motions. Anybody in a production may propose a new administrator or
  * new trustees. The result depends only on how many trustees vote for the motion, each after a
- * confirming call (docs/format/order.md).
+ * confirming call (docs/format/motions.md).
  */
 #include "trustees/motions.h"
 

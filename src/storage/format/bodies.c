@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes and decodes the small journal bodies: OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION and
- * CHECKPOINT (docs/format/bodies.md). The body of the setup entry is in format/setup.c.
+ * CHECKPOINT (docs/format/production-entries.md). The body of the setup entry is in format/setup.c.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes and decodes the bodies of LOCKER, GRANT, REQUEST, ANSWER, ACCEPTED, REVOKED, BELIEVED,
- * KEEPER, MOVED and RIGHT entries (docs/format/deeds.md). The reader and the writer of each body
- * share one validation function.
+ * KEEPER, MOVED and RIGHT entries (docs/format/access-entries.md). The reader and the writer of
+ * each body share one validation function.
  */
 #include "format/control_bodies.h"
 

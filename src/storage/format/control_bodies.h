@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bodies of the entries that control access to lockers and keepers (docs/format/deeds.md): a locker
- * key encrypted to the quorum, a grant, a request, an answer, a trustee's acceptance, a revoked
- * key, an added or moved keeper, and the right to add entries at a keeper. Encrypted locker keys,
- * requests and answers are opaque here; the quorum module defines them.
+ * Bodies of the entries that control access to lockers and keepers (docs/format/access-entries.md):
+ * a locker key encrypted to the quorum, a grant, a request, an answer, a trustee's acceptance, a
+ * revoked key, an added or moved keeper, and the right to add entries at a keeper. Encrypted locker
+ * keys, requests and answers are opaque here; the quorum module defines them.
  *
  * A "journal body" can be read by every holder of the journal key. After a read, views point into
  * the input.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes and decodes the journal body of DECISION (docs/format/deeds.md).
+ * Encodes and decodes the journal body of DECISION (docs/format/access-entries.md).
  */
 #include "format/decision.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The journal body of DECISION: what the administrator decided about the work of a revoked or
- * unknown key (docs/format/deeds.md).
+ * unknown key (docs/format/access-entries.md).
  */
 #pragma once
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes and decodes an entry's list of heads: the newest entry that its author had seen of each
- * session. Each head takes 72 bytes, and the list is sorted by session. See docs/format/slip.md.
+ * session. Each head takes 72 bytes, and the list is sorted by session. See
+ * docs/format/stored-entry.md.
  */
 #include <string.h>
 

@@ -28,7 +28,7 @@ sl_rc sl_slip_seal_again(const struct sl_slip *s, struct sl_view header,
                          struct sl_err *err);
 
 /* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
- * (docs/format/bodies.md). */
+ * (docs/format/production-entries.md). */
 void sl_keeper_info_write(struct sl_pen *p, const struct sl_keeper_info *k);
 /* Checks that a home can store the keeper with one line per field (DEED-13, PEOPLE-20). */
 sl_rc sl_keeper_info_judge(const struct sl_keeper_info *k, struct sl_err *err);

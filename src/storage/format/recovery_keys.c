@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Derives the name key and file key of a recovery record from a person's identity, with
- * HKDF-SHA-256 (docs/format/back.md).
+ * HKDF-SHA-256 (docs/format/recovery-record.md).
  */
 #include "format/recovery_keys.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keys of a recovery record (docs/format/back.md). They are derived from a person's identity alone,
- * so the recovery phrase and one keeper's folder are enough to find the record and decrypt it.
+ * Keys of a recovery record (docs/format/recovery-record.md). They are derived from a person's
+ * identity alone, so the recovery phrase and one keeper's folder are enough to find the record and
+ * decrypt it.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes, decodes and validates the setup entry of a production: its administrator, keepers,
- * lockers and trustees. See docs/format/bodies.md.
+ * lockers and trustees. See docs/format/production-entries.md.
  */
 #include "format/setup.h"
 

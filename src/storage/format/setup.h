@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Journal bodies of the basic entries (docs/format/bodies.md): setup (FOUNDING), OPENED, CLOSED,
- * AUTHOR, VERDICT, QUALIFICATION and CHECKPOINT, which is only decoded. Every holder of the journal
- * key can read these bodies. Text fields are length-prefixed UTF-8 and must not be assumed to be
- * printable.
+ * Journal bodies of the basic entries (docs/format/production-entries.md): setup (FOUNDING),
+ * OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION and CHECKPOINT, which is only decoded. Every
+ * holder of the journal key can read these bodies. Text fields are length-prefixed UTF-8 and must
+ * not be assumed to be printable.
  */
 #pragma once
 

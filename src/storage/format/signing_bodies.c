@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes and decodes the bodies of VOICE (signing key), TEXT (text to sign), SAID (signature or
- * refusal) and ALIVE (check-in) entries. See docs/format/voice.md.
+ * refusal) and ALIVE (check-in) entries. See docs/format/signers.md.
  */
 #include "format/signing_bodies.h"
 

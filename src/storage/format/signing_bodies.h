@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bodies of the entries for jointly signed texts (docs/format/voice.md): a trustee's key for
+ * Bodies of the entries for jointly signed texts (docs/format/signers.md): a trustee's key for
  * signing texts, a text to be signed, a trustee's signature or refusal, and a check-in.
  *
  * After a read, views point into the input.

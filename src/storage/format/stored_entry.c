@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts and decrypts stored entries: age files of exactly 64 KiB, encrypted to the journal key.
- * Signatures and hashes are verified in stored_entry_body.c. See docs/format/slip.md.
+ * Signatures and hashes are verified in stored_entry_body.c. See docs/format/stored-entry.md.
  */
 #include "format/stored_entry.h"
 

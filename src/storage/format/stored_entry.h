@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A stored entry (docs/format/slip.md): one journal entry as a keeper holds it, an age file of
- * exactly 64 KiB encrypted to the journal key. It contains the record, its signature, the session
- * block, the heads, and two salted bodies: the body, itself an age file for its recipients, and the
- * journal body (`care_body`). An entry is encrypted separately for every keeper.
+ * A stored entry (docs/format/stored-entry.md): one journal entry as a keeper holds it, an age file
+ * of exactly 64 KiB encrypted to the journal key. It contains the record, its signature, the
+ * session block, the heads, and two salted bodies: the body, itself an age file for its recipients,
+ * and the journal body (`care_body`). An entry is encrypted separately for every keeper.
  */
 #pragma once
 

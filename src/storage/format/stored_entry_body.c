@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Salts, encrypts and hashes an entry's bodies, and verifies the body, journal body, heads and
- * session block against the entry's signed record. See docs/format/slip.md and entry.md.
+ * session block against the entry's signed record. See docs/format/stored-entry.md and entry.md.
  */
 #include <assert.h>
 #include <string.h>

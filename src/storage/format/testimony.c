@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes, decodes and validates the fields and text of a testimony. See docs/format/telling.md.
+ * Encodes, decodes and validates the fields and text of a testimony. See docs/format/testimony.md.
  */
 #include "format/testimony.h"
 

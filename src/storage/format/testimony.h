@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A testimony (docs/format/telling.md): a few `name=value` fields ("words") and a text. It is the
+ * A testimony (docs/format/testimony.md): a few `name=value` fields ("words") and a text. It is the
  * body of an entry that only its recipient can decrypt. The code in testimony/ defines what each
  * field means.
  */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Builds, encodes and decodes timestamp pages: 256 salted hashes and their timestamp proofs. See
- * docs/format/dated.md.
+ * docs/format/timestamps.md.
  */
 #include "format/timestamps.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A timestamp page: 256 blinded hashes ("lines") and the proofs of when the page existed
- * (docs/format/dated.md). Each line represents an entry or a testimony, or is random padding. The
- * page reveals neither which lines are real nor how many.
+ * (docs/format/timestamps.md). Each line represents an entry or a testimony, or is random padding.
+ * The page reveals neither which lines are real nor how many.
  */
 #pragma once
 

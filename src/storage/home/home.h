@@ -36,7 +36,7 @@
 #define SL_VAULT_FOLDER_ROOM (SL_ALIAS_MAX + 32u)
 
 /* Successor trustees, whom the previous trustees appointed by a motion and handed over to
- * (docs/format/order.md). */
+ * (docs/format/motions.md). */
 struct sl_vault_heirs {
     size_t quorum_bytes; /* size of their public block; 0: the original trustees are in force */
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];

@@ -4,7 +4,7 @@
  * follows the last row of a chunk. Sizes are in bytes.
  *
  *   session   1, public key (32), length (2), session block (docs/format/session.md)
- *   heads     2, hash (32), length (2), list of heads (docs/format/slip.md)
+ *   heads     2, hash (32), length (2), list of heads (docs/format/stored-entry.md)
  *   entry     3, number of its session's row in this file (4), number of its heads row + 1,
  *             or 0 (4), entry number (8), hash of the previous entry (32), claimed time (8),
  *             kind (4), hash (32), hash of the body (32), location of the encrypted body:

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Counts the days since the authors of a waiting text last checked in, as seen by one home
- * (docs/format/voice.md, VIGIL-2). Time is added from one check of the journal to the next. A clock
- * jump therefore adds at most a week, a network outage adds nothing, and a home that checks rarely
- * is late, never early. There is no I/O here. A home stores this for each waiting text:
+ * (docs/format/signers.md, VIGIL-2). Time is added from one check of the journal to the next. A
+ * clock jump therefore adds at most a week, a network outage adds nothing, and a home that checks
+ * rarely is late, never early. There is no I/O here. A home stores this for each waiting text:
  *
  *   bytes    field
  *   8        magic: "SLWAIT", a newline and a zero byte

@@ -3,7 +3,7 @@
  * Decides who may write which entries. Administrators and trustees come from the setup entry and
  * from passed motions (quorum_chain.c). An administrator authorises kits and members. An entry by
  * anyone else, beyond its author's role, or by a revoked key is kept, counted and shown, but has no
- * effect. See docs/format/entry.md (ENTRY-9) and deeds.md.
+ * effect. See docs/format/entry.md (ENTRY-9) and access-entries.md.
  */
 #include <stdio.h>
 #include <string.h>

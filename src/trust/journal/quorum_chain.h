@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Authority in a journal: the chain of quorums since setup, and the administrators that they
- * appointed (docs/format/order.md). Only motions passed by a quorum in the chain are held here;
+ * appointed (docs/format/motions.md). Only motions passed by a quorum in the chain are held here;
  * motions.h has all others. permissions.c derives from this which entries are trusted.
  */
 #pragma once

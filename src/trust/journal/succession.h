@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Determines the current administrators and trustees from the motions and handovers
- * (docs/format/order.md). The result depends only on the set of entries that a reader has, not on
+ * (docs/format/motions.md). The result depends only on the set of entries that a reader has, not on
  * their dates or the order in which they arrived.
  *
  * Administrators, motions and quorums are identified by index, and sets of them are bit masks.

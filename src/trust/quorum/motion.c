@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Writes, parses and validates the text of a motion to replace the administrator or the trustees
- * (docs/format/order.md).
+ * (docs/format/motions.md).
  */
 #include "quorum/motion.h"
 

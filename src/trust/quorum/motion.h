@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A motion (docs/format/order.md): a human-readable text that proposes a new administrator or new
+ * A motion (docs/format/motions.md): a human-readable text that proposes a new administrator or new
  * trustees. It passes once enough trustees have voted for its SHA-256 (quorum/vote.h). New trustees
  * get their shares by resharing (quorum/reshare.h).
  */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Resharing: splits an old trustee's share into sub-shares for new trustees, and verifies and adds
- * up the sub-shares to form the new shares and public block (docs/format/order.md).
+ * up the sub-shares to form the new shares and public block (docs/format/motions.md).
  */
 #include "quorum/reshare.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Resharing: old trustees give shares to new ones (docs/format/order.md). Each dealer named in a
+ * Resharing: old trustees give shares to new ones (docs/format/motions.md). Each dealer named in a
  * motion splits their own share, as the setup splits the secret, and each new trustee adds up the
  * sub-shares from all dealers. The public key Y and all lockers stay unchanged, and the secret is
  * never reconstructed. A dealer who cheats is identified.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Creates, parses and verifies trustees' votes on motions. A vote has the form of an approval, for
- * a point hashed from the subject of the vote (docs/format/order.md).
+ * a point hashed from the subject of the vote (docs/format/motions.md).
  */
 #include "quorum/vote.h"
 

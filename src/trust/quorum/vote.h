@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A trustee's vote for a motion, or for the public block of the new trustees that it names
- * (docs/format/order.md). A vote is computed with the share, so a trustee who has no share cannot
+ * (docs/format/motions.md). A vote is computed with the share, so a trustee who has no share cannot
  * vote. Collected votes cannot unlock anything, and an answer to a request is not a valid vote.
  */
 #pragma once

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Classifies a text before anybody signs it (docs/format/voice.md, TEXT-8). The requester, the
+ * Classifies a text before anybody signs it (docs/format/signers.md, TEXT-8). The requester, the
  * trustee's command, safelight.html and the verifiers all use this code, so that no text is an
  * ordinary letter to one of them and a special text to another. No I/O.
  */

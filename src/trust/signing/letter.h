@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Letters: free texts that are signed (docs/format/voice.md, "Texts"). Checks their content and
+ * Letters: free texts that are signed (docs/format/signers.md, "Texts"). Checks their content and
  * undoes the changes that mail programs make to them. No I/O.
  */
 #pragma once

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The signers file, VOICE.txt (docs/format/voice.md): the keys whose signatures make a text a
+ * The signers file, VOICE.txt (docs/format/signers.md): the keys whose signatures make a text a
  * statement of the film-makers, or of one person. The file explains this in plain language, and is
  * also an "allowed signers" file for `ssh-keygen -Y verify`. No I/O.
  */
