@@ -5,6 +5,8 @@
  * pack holds the first read, so one comparison covers both reads and the ciphertext, and data
  * corrupted by a bad reader, bad memory or a bug never reaches a keeper. The pack's key is then
  * wiped.
+ *
+ * Decoding, decrypting and comparing take each 64 KiB in turn, while it is in the CPU cache.
  */
 #include <assert.h>
 #include <inttypes.h>

@@ -3,6 +3,10 @@
  * Second pipeline stage: encrypts the pack to its locker, computes the parity slices, and writes a
  * header of authentication tags for every shard. After this stage the flight holds no plaintext
  * content.
+ *
+ * Parity and tags share one pass over the data, which saves a thirtieth of an offload's user CPU
+ * time on a Xeon with AVX-512. Encryption has its own pass: combining all three saves under 1%
+ * on an AMD EPYC, and an older Xeon is limited by its core, not by memory.
  */
 #include "offload/internal.h"
 

@@ -2,6 +2,10 @@
  *
  * Worker thread that computes each file's SHA-256 and XXH128, and any MHL hashes, while the reader
  * fills the next pack.
+ *
+ * SHA-256 is the slowest stage of an offload. The manifest records one hash for each file, so
+ * the work cannot be divided among cores. The hashes take each 64 KiB in turn, while it is in
+ * the CPU cache.
  */
 #include "offload/hashing.h"
 

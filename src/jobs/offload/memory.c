@@ -3,6 +3,9 @@
  * Divides the memory budget of an offload. Pack and shard buffers get what remains after the data
  * that grows with the card's files and clips. The figures were measured with /proc/PID/smaps;
  * tests/story/49 checks the total.
+ *
+ * With any 3 of 5 keepers, an offload holds three packs (60 MiB) and one shard for each keeper.
+ * A fourth pack would exceed 128 MiB.
  */
 #include "offload/internal.h"
 #include "transfer/handle_pool.h"
