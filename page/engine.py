@@ -21,6 +21,7 @@ LEFT_OUT = re.compile(r"""
   | /base/os_(real|programs|storage|volumes)\.c
   | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
              |rsa|timestamp|tls_pin)\.c
+  | /media/sandbox_check\.c | /context/memory_lock_warning\.c
   | /card/xxh128_avx2\.c | /keeper/(remote_|server_test|tls_trust)
   | /cli/rehearse_disks\.c | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
@@ -38,7 +39,7 @@ LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", 
               "--export=stackSave", "--export=stackRestore"]
 TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
 # Calls of these go to the engine's __wrap_NAME().
-WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic", "sl_cage_words", "sl_warn_unlocked"]
+WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic"]
 # All that the module may import; worker.js has each of them.
 IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
            "page.zone_offset"}

@@ -26,6 +26,7 @@ LEFT_OUT = re.compile(r"""
   | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c
   | /httpd/peer_user\.c | /web/(browser_start|system)\.c
   | /disktest/probes_linux\.c
+  | /media/sandbox_check\.c | /testimony/timestamp_request\.c | /(kind|offload)_support\.c
   | /cli/(cmd_keep|cmd_mount|language|signals)\.c
 """, re.X)
 FLAGS = ["-O2", "-std=gnu2x", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-D_WIN32_WINNT=0x0a00",

@@ -4,11 +4,13 @@
  * names the alternative.
  */
 #include <safelight/record.h>
-#include <string.h>
+#include <stdio.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/offload_support.h"
 #include "keeper/internal.h"
+#include "keeper/kind_support.h"
 #include "media/sandbox.h"
 #include "page/app/engine/no_servers.h"
 
@@ -41,8 +43,8 @@ UNAVAILABLE_COMMAND(keep, _("'keep' does not work on Windows: run the server on 
 UNAVAILABLE_COMMAND(mount,
                     _("'mount' does not work on Windows: use 'safelight restore' to get the files"))
 
-sl_rc __wrap_sl_record_date(struct sl *, const struct sl_home_at *, struct sl_record_dated *,
-                            struct sl_err *err)
+sl_rc sl_record_date(struct sl *, const struct sl_home_at *, struct sl_record_dated *,
+                     struct sl_err *err)
 {
     return refuse(
         _("'record date' does not work on Windows: get the timestamps with Safelight on Linux"),
@@ -51,26 +53,13 @@ sl_rc __wrap_sl_record_date(struct sl *, const struct sl_home_at *, struct sl_re
 
 /* ---- options of offload ---- */
 
-static bool is_set(const struct sl_cli_option *options, const char *name)
+sl_rc sl_cli_check_offload_supported(const struct sl_offload *job, struct sl_err *err)
 {
-    for (; options != NULL && options->name != NULL; options++)
-        if (strcmp(options->name, name) == 0)
-            return *options->yes;
-    return false;
-}
-
-sl_rc __real_sl_cli_read(struct sl_cli *c, const struct sl_cli_option *options, struct sl_err *err);
-
-sl_rc __wrap_sl_cli_read(struct sl_cli *c, const struct sl_cli_option *options, struct sl_err *err)
-{
-    SL_TRY(__real_sl_cli_read(c, options, err));
-    if (c->command == NULL || strcmp(c->command, "offload") != 0)
-        return SL_OK;
-    if (is_set(options, "clear"))
+    if (job->clear)
         return refuse(_("--clear does not work on Windows: offload without it, or use Safelight on "
                         "Linux to erase the card"),
                       err);
-    if (is_set(options, "proxies"))
+    if (job->proxies)
         return refuse(_("--proxies does not work on Windows: offload without it, or use Safelight "
                         "on Linux to make proxy clips"),
                       err);
@@ -79,12 +68,12 @@ sl_rc __wrap_sl_cli_read(struct sl_cli *c, const struct sl_cli_option *options, 
 
 /* ---- FFmpeg, which runs only in Linux's sandbox ---- */
 
-enum sl_cage_trouble __wrap_sl_cage_try(const struct sl_os *)
+enum sl_cage_trouble sl_cage_try(const struct sl_os *)
 {
     return SL_CAGE_FORBIDDEN;
 }
 
-const char *__wrap_sl_cage_words(enum sl_cage_trouble)
+const char *sl_cage_words(enum sl_cage_trouble)
 {
     return _("Safelight cannot run FFmpeg safely on Windows: use Safelight on Linux for this");
 }
@@ -99,15 +88,11 @@ sl_rc sl_no_servers(sl_rc rc, struct sl_err *err)
     return rc == SL_E_REFUSED ? refuse(sentence, err) : sl_fail(err, rc, "%s", sentence);
 }
 
-sl_rc __real_sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct sl_err *err);
-
-/* Every command that sets up, adds or moves a keeper reads its address here first. */
-sl_rc __wrap_sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
+sl_rc sl_keeper_check_kind_supported(const char *url, struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
 
-    SL_TRY(__real_sl_keeper_spec_read(text, ret, err));
-    if (sl_keeper_kind_of(ret->url, &kind, NULL) == SL_OK && kind != &sl_keeper_dir)
+    if (sl_keeper_kind_of(url, &kind, NULL) == SL_OK && kind != &sl_keeper_dir)
         return sl_no_servers(SL_E_REFUSED, err);
     return SL_OK;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What the app page cannot do, because it has no network, no other programs and no OpenSSL. Each
- * of these fails with an error that says so. page/engine.py lists the files that they replace.
+ * of these fails with an error that says so. tools/modules.txt lists the files that they replace.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -47,15 +47,18 @@ sl_rc sl_no_servers(sl_rc rc, struct sl_err *err)
 
 /* ---- advice for Debian, which nobody can follow in a browser ---- */
 
-/* NOLINTBEGIN: the linker's names */
+enum sl_cage_trouble sl_cage_try(const struct sl_os *)
+{
+    return SL_CAGE_NO_BWRAP;
+}
 
-const char *__wrap_sl_cage_words(enum sl_cage_trouble)
+const char *sl_cage_words(enum sl_cage_trouble)
 {
     return "a page in a browser cannot run FFmpeg";
 }
 
 /* No page can ever lock memory, so this is no warning. The threat model says it too. */
-void __wrap_sl_warn_unlocked(struct sl *sl)
+void sl_warn_unlocked(struct sl *sl)
 {
     static bool told;
 
@@ -63,8 +66,6 @@ void __wrap_sl_warn_unlocked(struct sl *sl)
         sl_tell(sl, SL_SAY_INFO, "a browser cannot lock memory: keys may be swapped to disk");
     told = told || !sl_secret_is_locked();
 }
-
-/* NOLINTEND */
 
 /* ---- what meson fills in for the installed program ---- */
 

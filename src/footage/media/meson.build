@@ -11,6 +11,7 @@ sources = files(
   'probe.c',
   'proxy_clip.c',
   'sandbox.c',
+  'sandbox_check.c',
   'scrub.c',
   'scrub_allowlist.c',
   'scrub_heic.c',

@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/user_paths.h"
 #include "context/library_state.h"
 #include "crypto/scrypt_cache.h"
 #include "crypto/secret.h"
@@ -69,19 +68,6 @@ void sl_words_keep(struct sl *sl, const struct sl_secret *words)
         return; /* it is asked for again */
     sl_secret_free(sl->words);
     sl->words = copy;
-}
-
-void sl_warn_unlocked(struct sl *sl)
-{
-    if (sl->unlocked_told || sl_secret_is_locked())
-        return;
-    sl->unlocked_told = true;
-    sl_tell(sl, SL_SAY_WARNING,
-            sl_on_windows
-                ? _("Windows refused to lock memory: keys may reach its page file\n"
-                    "  turn on BitLocker or device encryption")
-                : _("the limit on locked memory was reached: keys may be swapped to disk\n"
-                    "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
 }
 
 void sl_stop(struct sl *sl)

@@ -18,6 +18,7 @@ sources = files(
   'mail_copy.c',
   'mail_outbox.c',
   'memory_files.c',
+  'memory_lock_warning.c',
   'misplaced_files.c',
   'moved_keepers.c',
   'named_folder.c',

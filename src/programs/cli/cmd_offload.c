@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/find_card.h"
+#include "cli/offload_support.h"
 #include "cli/unplug_prompt.h"
 
 #define PLACE_LONG  60u
@@ -574,6 +575,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
 
     c->takes_kit = true;
     SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_check_offload_supported(job, err));
     if (hash != NULL)
         SL_TRY(read_hash(hash, &job->mhl, err));
     job->unplug = unplug ? sl_cli_unplug_ask : NULL;

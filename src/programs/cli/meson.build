@@ -80,6 +80,7 @@ sources = files(
   'language.c',
   'letter_names.c',
   'member_list.c',
+  'offload_support.c',
   'only_key_warning.c',
   'output.c',
   'output_stderr.c',

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "format/setup.h"
 #include "keeper/internal.h"
+#include "keeper/kind_support.h"
 
 /* Whose it is and in which country: NAMING of them; on what it lies; then how it is spoken to. */
 #define NAMING 2u
@@ -98,6 +99,7 @@ sl_rc sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct s
     (void)snprintf(k.labels, sizeof k.labels, "%s", labels > 0 ? url + len + 1 : "");
     SL_TRY(sl_keeper_spell(k.url, err));
     SL_TRY(judge_cache(&k, err));
+    SL_TRY(sl_keeper_check_kind_supported(k.url, err));
     *ret = k;
     return SL_OK;
 }

@@ -8,6 +8,7 @@ sources = files(
   'dir_write_test.c',
   'failure_domains.c',
   'keeper.c',
+  'kind_support.c',
   'labels.c',
   'normalise_url.c',
   'object_names.c',
