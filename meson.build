@@ -67,19 +67,40 @@ unoptimised = ['-O0', '-U_FORTIFY_SOURCE'] + cc.get_supported_arguments('-Wno-ma
 # An #include names "module/file.h", without the layer.
 headers = include_directories('include', 'src', 'src/common', 'src/footage', 'src/storage',
   'src/trust', 'src/jobs', 'src/programs')
-foreach line : fs.read('tools/modules.txt').split('\n')
+tables = fs.read('tools/modules.txt').split('\n[systems]\n')
+not_on_linux = [] # folders and files
+foreach line : tables[1].split('\n')
+  cols = line.split('|')
+  if line == '' or line.startswith('#') or 'linux' in cols[1].split()
+    continue
+  endif
+  if cols[2].strip() == ''
+    not_on_linux += cols[0].strip()
+  endif
+  foreach name : cols[2].split()
+    not_on_linux += files(cols[0].strip() / name)
+  endforeach
+endforeach
+foreach line : tables[0].split('\n')
   if line == '' or line.startswith('#')
     continue
   endif
   cols = line.split('|')
   folder = cols[0].strip()
+  if 'src' / folder in not_on_linux
+    continue
+  endif
   module = fs.name(folder)
   below = outside.get(module, [])
   foreach other : cols[1].split()
     below += module_dep[other]
   endforeach
   subdir('src' / folder)
-  lib = static_library('sl_' + module, sources, include_directories: headers,
+  linux_sources = []
+  foreach source : sources
+    linux_sources += source in not_on_linux ? [] : [source]
+  endforeach
+  lib = static_library('sl_' + module, linux_sources, include_directories: headers,
                        dependencies: below)
   module_dep += { module: declare_dependency(link_with: lib,
     include_directories: headers, dependencies: below) }

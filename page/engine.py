@@ -6,24 +6,13 @@ import re
 import sys
 
 import libraries
-from toolchain import TOP, Toolchain, run
+from toolchain import TOP, Toolchain, run, system_sources
 
 FOLDER = "page/app/engine"
 # In this order: a later script uses the earlier ones.
 WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volume.js",
           "disk_file.js", "handle_volume.js", "listed_volume.js", "mounts.js",
           "standard_streams.js", "file_calls.js", "threads.js", "worker.js"]
-# What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
-LEFT_OUT = re.compile(r"""
-    /(sandbox|dialler|network|client)/(?!untrusted_text)
-  | /xmlparser/ | /xml/transport_process\.c | /cli/serve_
-  | /(ssh|httpd|keepd|mount|rehearse|disktest|web)/ | /net/(?!address|detect_suspend)
-  | /base/os_(real|programs|storage|volumes)\.c
-  | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
-             |rsa|timestamp|tls_pin)\.c
-  | /media/sandbox_check\.c | /context/memory_lock_warning\.c
-  | /card/xxh128_avx2\.c | /keeper/(remote_|server_test|tls_trust)
-  | /cli/rehearse_disks\.c | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
              libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]
 FLAGS = ["-Os", "-mbulk-memory", "-include", f"{FOLDER}/include/page_libc.h"]
@@ -38,7 +27,7 @@ LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", 
               f"--max-memory={2 << 30}", "--export=__wasm_call_ctors", "--export=malloc",
               "--export=stackSave", "--export=stackRestore"]
 TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
-# Calls of these go to the engine's __wrap_NAME().
+# Calls of these library functions go to the engine's __wrap_NAME().
 WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic"]
 # All that the module may import; worker.js has each of them.
 IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
@@ -57,11 +46,10 @@ class Engine:
         flags = [*FLAGS, *OURS, *(CLANG_14 if tools.suffix == "-14" else []), *INCLUDES,
                  *(f"-I{layer}" for layer in tools.find("src/*")), "-Isrc",
                  *(flag for library in used for flag in library.includes)]
-        modules = [file for file in tools.find("src/*/*.c") + tools.find("src/*/*/*.c")
-                   if not LEFT_OUT.search(file)]
+        modules, own = system_sources("app")
         self.library = [*tools.objects("app", modules, flags),
                         *(made for library in used for made in library.objects)]
-        self.own = [made for file in ["page/common/crypto.c", *tools.find(f"{FOLDER}/*.c")]
+        self.own = [made for file in own
                     for made in tools.objects("app", [file], flags + SIMD * ("/simd_" in file))]
         self.tests = tools.objects("app", TESTS, flags)
 

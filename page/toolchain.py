@@ -29,6 +29,13 @@ def run(*command: str | pathlib.Path, cwd: pathlib.Path = TOP) -> str:
     return done.stdout
 
 
+def system_sources(system: str) -> tuple[list[str], list[str]]:
+    """The C files that tools/modules.txt gives to a system: those in src/, and its own."""
+    files = run(TOP / "tools/module_table.py", system).split()
+    return ([file for file in files if file.startswith("src/")],
+            [file for file in files if not file.startswith("src/")])
+
+
 class Toolchain:
     """Collects what is to be compiled, and lets ninja compile what has changed."""
 

@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every #include under src/ is allowed by tools/modules.txt, and ARCHITECTURE.md lists the same
-modules in the same order.
+modules in the same order. The table of systems has no stale row, and meson knows each file that it
+gives to Linux. Outside tests/, the linker's --wrap replaces none of our own functions.
 
 usage: check_modules.py [SOURCE-FOLDER]
 """
@@ -9,22 +10,21 @@ import pathlib
 import re
 
 import c_text
+from module_table import ModuleTable
 
 INCLUDE = re.compile(r'\s*#\s*include\s*([<"])([^>"]+)')
+WRAPPER = re.compile(r"\b__(?:wrap|real)_(\w+)")
 
 
 class Rules:
-    """The table in tools/modules.txt."""
+    """The first table in tools/modules.txt."""
 
-    def __init__(self, top: pathlib.Path) -> None:
+    def __init__(self, rows: list[list[str]]) -> None:
         self.module_in: dict[str, str] = {}      # folder under src/ -> module
         self.may_use: dict[str, set[str]] = {}
         self.owners: dict[str, str] = {}         # library header, or its folder -> module
         self.faults: list[str] = []
-        for line in (top / "tools/modules.txt").read_text("utf-8").splitlines():
-            if not line.strip() or line.startswith("#"):
-                continue
-            folder, uses, headers = (column.strip() for column in line.split("|"))
+        for folder, uses, headers in rows:
             module = self.module_in[folder] = folder.split("/")[-1]
             self.faults += [f"tools/modules.txt: {module} uses {other}, which is not above it"
                             for other in uses.split() if other not in self.may_use]
@@ -45,11 +45,36 @@ class Rules:
         return ""
 
 
+def unknown_to_meson(top: pathlib.Path, table: ModuleTable) -> list[str]:
+    """Linux's files that no meson.build names. The one at the top names those of executables."""
+    def build_text(folder: pathlib.Path) -> str:
+        return "".join(path.read_text("utf-8") for path in folder.glob("meson.build"))
+
+    executables = build_text(top)
+    return [f"{file}: tools/modules.txt gives it to linux, but no meson.build names it"
+            for file in map(pathlib.Path, table.sources("linux"))
+            if f"'{file.name}'" not in build_text(top / file.parent) + executables
+            and f"'{file}'" not in executables]
+
+
+def wrapped_own_functions(top: pathlib.Path) -> list[str]:
+    """Nothing at a call shows that the linker redirects it, so only libraries may be wrapped."""
+    texts = {path.relative_to(top): path.read_text("utf-8")
+             for path in c_text.sources(top, "src", "windows", "page")}
+    wrapped = {(path, name) for path, text in texts.items() if WRAPPER.search(text)
+               for name in WRAPPER.findall(c_text.without_comments(text, keep_strings=True))}
+    defined = {name for path, text in texts.items() if path.parts[0] == "src"
+               for name in re.findall(r"^(?!static)\w[\w *]*?\b(\w+)\(", text, re.M)}
+    return [f"{path}: wraps our own {name}(); define it for each system in tools/modules.txt"
+            for path, name in sorted(wrapped) if name.startswith("sl_") or name in defined]
+
+
 def main() -> None:
-    """Check every include, then the table in ARCHITECTURE.md."""
+    """Check the tables, every include, and then the table in ARCHITECTURE.md."""
     top = c_text.root()
-    rules = Rules(top)
-    faults = rules.faults
+    table = ModuleTable(top)
+    rules = Rules(table.modules)
+    faults = rules.faults + table.faults + unknown_to_meson(top, table) + wrapped_own_functions(top)
     for path in c_text.sources(top, "src"):
         where, folder = path.relative_to(top), str(path.parent.relative_to(top / "src"))
         if folder not in rules.module_in:

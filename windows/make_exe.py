@@ -13,22 +13,10 @@ from configured import CC, HOST
 from cross_compiler import CrossCompiler
 from exe_libraries import UNALIGNED_STACK, UNICODE, all_libraries
 from libraries import folder
-from toolchain import TOP, run
+from toolchain import TOP, run, system_sources
 
 PROGRAMS = {"safelight.exe": "windows/main.c",
             "library_cases.exe": "tests/windows/library_cases.c"}
-# What needs a network or Linux. The files in windows/ replace it.
-LEFT_OUT = re.compile(r"""
-    /(sandbox|dialler|network|client)/(?!untrusted_text) | /base/locale_folder\.c
-  | /xmlparser/ | /xml/transport_process\.c | /cli/serve_
-  | /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
-  | /keeper/(remote_|server_test|tls_trust)
-  | /base/os_(real|programs|shell|storage|volumes)\.c | /base/user_paths\.c
-  | /httpd/peer_user\.c | /web/(browser_start|system)\.c
-  | /disktest/probes_linux\.c
-  | /media/sandbox_check\.c | /testimony/timestamp_request\.c | /(kind|offload)_support\.c
-  | /cli/(cmd_keep|cmd_mount|language|signals)\.c
-""", re.X)
 FLAGS = ["-O2", "-std=gnu2x", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-D_WIN32_WINNT=0x0a00",
          "-D__USE_MINGW_ANSI_STDIO=1", "-mno-ms-bitfields", "-Wall", "-Wextra", "-Werror",
          "-Wshadow", "-Wvla", "-fstack-protector-strong", "-fno-strict-overflow",
@@ -87,7 +75,7 @@ def generated_files(tools: CrossCompiler) -> list[str]:
 
 
 def wrapped_functions(files: list[str]) -> list[str]:
-    """Where one of the files defines __wrap_NAME(), all calls of NAME() go there."""
+    """Where one of the files defines __wrap_NAME(), all calls of a library's NAME() go there."""
     text = "".join((TOP / file).read_text("utf-8") for file in files)
     return [f"-Wl,--wrap={name}" for name in sorted(set(re.findall(r"\b__wrap_(\w+)\(", text)))]
 
@@ -114,8 +102,7 @@ def main() -> None:
         return [made for file in files
                 for made in tools.objects("exe", [file], flags + FILE_FLAGS.get(file, []))]
 
-    own = [*tools.find("windows/*.c"), "page/app/engine/no_servers.c"]
-    modules = [file for file in tools.find("src/*/**/*.c") if not LEFT_OUT.search(file)]
+    modules, own = system_sources("windows")
     archives = [tools.step("ar", "modules.a",
                            objects(modules + generated_files(tools)) + libraries.objects, []),
                 *(f"{package}/library.a" for package in built)]

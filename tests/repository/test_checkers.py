@@ -23,6 +23,13 @@ WAYS = {"ARCHITECTURE.md": "| `sl_a()` | `a/a.c` | what it decides |\n",
         "src/l/a/a.c": HEAD + "static sl_rc sl_a(int a,\n                  int b)\n{\n    ;\n}\n"}
 CITED = {"docs/format/x.md": "**X-1** a\n", "tests/a/test_a.c": HEAD + "/* X-1 */\n"}
 
+
+def systems(rows):
+    """A tree with one file, whose table of systems ends with these rows."""
+    return {"tools/modules.txt": "a | |\n[systems]\nsrc | linux windows app |\n" + rows,
+            "src/a/a.c": HEAD, "src/a/meson.build": "sources = files('a.c')\n"}
+
+
 # (checker, what it must notice: a part of what it says; None where it must be content, files)
 FAULTS = [
     ("modules", None, {"src/a/a.c": HEAD + '#include "a/a.h"\n'}),
@@ -32,6 +39,21 @@ FAULTS = [
     ("modules", "is for a/ only", {"src/b/b.c": HEAD + '#include "a/internal.h"\n'}),
     ("modules", "is not above", {"tools/modules.txt": "a | b |\nb | |\n"}),
     ("modules", "ARCHITECTURE.md: its table", {"ARCHITECTURE.md": "| `b/` | x |\n| `a/` | x |\n"}),
+    ("modules", None, systems("src/a | linux |\nsrc/a | linux app | a.c\n")),
+    ("modules", "src/a/gone.c matches no C file", systems("src/a | linux | a.c gone.c\n")),
+    ("modules", "src/gone matches no C file", systems("src/gone | linux |\n")),
+    ("modules", "unknown system 'widnows'", systems("src/a | linux widnows |\n")),
+    ("modules", "has no system", systems("src/a | | a.c\n")),
+    ("modules", "is listed twice", systems("src/a | linux | a.c\nsrc/a | app | a.c\n")),
+    ("modules", "same systems without", systems("src/a | linux |\nsrc/a | linux | a.c\n")),
+    ("modules", "three columns", systems("src/a | linux\n")),
+    ("modules", "no meson.build names it", systems("") | {"src/a/b.c": HEAD}),
+    ("modules", None, systems("src/a | app | b.c\n") | {"src/a/b.c": HEAD}),
+    ("modules", None, {"windows/a.c": "void __wrap_free(void *); /* __wrap_sl_a() */\n",
+                       "tests/a.c": "void __wrap_sl_a(void);\n"}),
+    ("modules", "wraps our own sl_a()", {"windows/a.c": "void __wrap_sl_a(void);\n"}),
+    ("modules", "wraps our own b()", {"page/app/a.c": 'int a(void) __asm__("__wrap_b");\n',
+                                      "src/a/a.c": "int b(void)\n{\n}\n"}),
     ("shape", None, {"src/a/a.c": HEAD + '/* http://x */\nchar *a = "//";\n'}),
     ("shape", "sl_long() is 83 lines long", {"src/a/a.c": HEAD + LONG}),
     ("shape", "over 700", {"src/a/a.c": HEAD + ";\n" * 700}),

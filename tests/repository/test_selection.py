@@ -12,6 +12,7 @@ from cases import run_cases
 from check import SECOND_TIER
 from check_builds import Build
 from check_selection import SHORT, UnknownName, named, read_table, short_forms, tests_of
+from module_table import ModuleTable
 
 
 class ThisBuild(Build):
@@ -45,7 +46,7 @@ def every_slow_test__has_a_short_form_or_a_substitute_in_ci():
 
 
 def every_module__has_tests():
-    for folder in read_table("tools/modules.txt"):
+    for folder, _, _ in ModuleTable(pathlib.Path(__file__).resolve().parents[2]).modules:
         assert named(TESTS, [f"src/{folder}/"], {})
     for patterns in read_table("tests/by_module.txt").values():
         for pattern in patterns.split(", "):
