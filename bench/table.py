@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures response times, throughput and memory, and prints the rows of
-docs/reference/performance.md as a Markdown table. Each row can be run alone. bench/table builds and
+"""Measures response times, throughput and memory, and prints the figures of
+docs/reference/benchmarks.md as a Markdown table. Each row can be run alone. bench/table builds and
 calls this.
 
   ls requests status   with a journal cache: CPU seconds and bytes read
