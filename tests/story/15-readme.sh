@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: the README's example works as written, with trial folders in place of disks,
-# and prints the output that the README shows. Every link in the README leads to a file.
+# and prints the output that the README shows. Every link in the README, the manual's index and the
+# overview leads to a file.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 cheap_scrypt
@@ -28,13 +29,15 @@ shows_real_output() {
     sed 's/, if 3 disks are what you said$//' output | grep -Fx -f shown | diff shown - &&
         grep '^safe to format' shown
 }
-links_exist() {
-    grep -o '](\([^)#:]*\)[)#]' "$readme" | sed 's/^](//; s/.$//' >links
-    [ -s links ] && (cd "$SL_SOURCE" && xargs ls -d) <links
+links_exist() { # PAGE
+    grep -o '](\([^)#:]*\)[)#]' "$1" | sed 's/^](//; s/.$//' >links
+    [ -s links ] && (cd "$(dirname "$1")" && xargs ls -d) <links
 }
 
 that "example__runs" run_example
 that "example__restores_the_card" diff -r media/card/DCIM restored/DCIM
 that "example__prints_what_the_readme_shows" shows_real_output
-that "links__lead_to_files" links_exist
+that "links__lead_to_files" links_exist "$readme"
+that "index__links_lead_to_files" links_exist "$SL_SOURCE/docs/README.md"
+that "overview__links_lead_to_files" links_exist "$SL_SOURCE/docs/overview.md"
 the_end
