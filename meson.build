@@ -68,18 +68,12 @@ unoptimised = ['-O0', '-U_FORTIFY_SOURCE'] + cc.get_supported_arguments('-Wno-ma
 headers = include_directories('include', 'src', 'src/common', 'src/footage', 'src/storage',
   'src/trust', 'src/jobs', 'src/programs')
 tables = fs.read('tools/modules.txt').split('\n[systems]\n')
-not_on_linux = [] # folders and files
+not_on_linux = [] # folders; tools/check_modules.py compares single files with each meson.build
 foreach line : tables[1].split('\n')
   cols = line.split('|')
-  if line == '' or line.startswith('#') or 'linux' in cols[1].split()
-    continue
-  endif
-  if cols[2].strip() == ''
+  if line.startswith('src/') and 'linux' not in cols[1].split() and cols[2].strip() == ''
     not_on_linux += cols[0].strip()
   endif
-  foreach name : cols[2].split()
-    not_on_linux += files(cols[0].strip() / name)
-  endforeach
 endforeach
 foreach line : tables[0].split('\n')
   if line == '' or line.startswith('#')
@@ -96,11 +90,7 @@ foreach line : tables[0].split('\n')
     below += module_dep[other]
   endforeach
   subdir('src' / folder)
-  linux_sources = []
-  foreach source : sources
-    linux_sources += source in not_on_linux ? [] : [source]
-  endforeach
-  lib = static_library('sl_' + module, linux_sources, include_directories: headers,
+  lib = static_library('sl_' + module, sources, include_directories: headers,
                        dependencies: below)
   module_dep += { module: declare_dependency(link_with: lib,
     include_directories: headers, dependencies: below) }

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every #include under src/ is allowed by tools/modules.txt, and ARCHITECTURE.md lists the same
-modules in the same order. The table of systems has no stale row, and meson knows each file that it
+modules in the same order. The table of systems has no stale row, and meson names just the files that it
 gives to Linux. Outside tests/, the linker's --wrap replaces none of our own functions.
 
 usage: check_modules.py [SOURCE-FOLDER]
@@ -10,7 +10,7 @@ import pathlib
 import re
 
 import c_text
-from module_table import ModuleTable
+from module_table import TABLE, ModuleTable
 
 INCLUDE = re.compile(r'\s*#\s*include\s*([<"])([^>"]+)')
 WRAPPER = re.compile(r"\b__(?:wrap|real)_(\w+)")
@@ -45,16 +45,21 @@ class Rules:
         return ""
 
 
-def unknown_to_meson(top: pathlib.Path, table: ModuleTable) -> list[str]:
-    """Linux's files that no meson.build names. The one at the top names those of executables."""
+def meson_mismatches(top: pathlib.Path, table: ModuleTable) -> list[str]:
+    """Compares Linux's files with each meson.build. The top one names those of executables."""
     def build_text(folder: pathlib.Path) -> str:
         return "".join(path.read_text("utf-8") for path in folder.glob("meson.build"))
 
-    executables = build_text(top)
-    return [f"{file}: tools/modules.txt gives it to linux, but no meson.build names it"
-            for file in map(pathlib.Path, table.sources("linux"))
-            if f"'{file.name}'" not in build_text(top / file.parent) + executables
-            and f"'{file}'" not in executables]
+    executables, faults = build_text(top), []
+    for file in sorted(table.c_files(pathlib.Path("src"))):
+        systems = table.systems_of(file)
+        in_module = f"'{file.name}'" in build_text(top / file.parent)
+        in_executable = f"'{file}'" in executables or f"'{file.name}'" in executables
+        if "linux" in systems and not in_module and not in_executable:
+            faults.append(f"{file}: it is for linux in {TABLE}, but no meson.build names it")
+        if "linux" not in systems and (in_module or in_executable):
+            faults.append(f"{file}: it is not for linux in {TABLE}, but a meson.build names it")
+    return faults
 
 
 def wrapped_own_functions(top: pathlib.Path) -> list[str]:
@@ -74,7 +79,7 @@ def main() -> None:
     top = c_text.root()
     table = ModuleTable(top)
     rules = Rules(table.modules)
-    faults = rules.faults + table.faults + unknown_to_meson(top, table) + wrapped_own_functions(top)
+    faults = rules.faults + table.faults + meson_mismatches(top, table) + wrapped_own_functions(top)
     for path in c_text.sources(top, "src"):
         where, folder = path.relative_to(top), str(path.parent.relative_to(top / "src"))
         if folder not in rules.module_in:

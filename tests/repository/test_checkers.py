@@ -47,6 +47,7 @@ FAULTS = [
     ("modules", "is listed twice", systems("src/a | linux | a.c\nsrc/a | app | a.c\n")),
     ("modules", "same systems without", systems("src/a | linux |\nsrc/a | linux | a.c\n")),
     ("modules", "three columns", systems("src/a | linux\n")),
+    ("modules", "is not for linux", systems("src/a | app | a.c\n")),
     ("modules", "no meson.build names it", systems("") | {"src/a/b.c": HEAD}),
     ("modules", None, systems("src/a | app | b.c\n") | {"src/a/b.c": HEAD}),
     ("modules", None, {"windows/a.c": "void __wrap_free(void *); /* __wrap_sl_a() */\n",
