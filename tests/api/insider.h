@@ -8,11 +8,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include "api/out.h"
+#include "api/restore_fixture.h"
 #include "base/reporter.h"
 #include "crypto/aead.h"
 #include "home/home.h"
-#include "journal/copies.h"
+#include "journal/entry_copies.h"
 #include "journal/load.h"
 #include "shard/shard.h"
 

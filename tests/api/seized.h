@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Runs `seized` in the production of crew.h, where the editor was granted the locker "sound".
+ * Runs `seized` in the production of trustee_production.h, where the editor was granted the locker
+ * "sound".
  */
 #pragma once
 
 #include <safelight/seized.h>
 
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "journal/later_lockers.h"
 
 /* The caller clears *ret. */

@@ -6,7 +6,7 @@
  */
 #include <pthread.h>
 
-#include "api/out.h"
+#include "api/restore_fixture.h"
 
 #define LARGE       ((size_t)256 << 10)
 #define BUFFERS_MAX 256u

@@ -3,7 +3,7 @@
  * A locker that its person closed: what trustees answered before opens nothing any more, nothing
  * but `open` ends it, and what closing cannot reach is said.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "trustees/unlock_answers.h"
 
 static bool shut(struct crew *c, const char *locker)

@@ -5,9 +5,9 @@
  */
 #include <safelight/record.h>
 
-#include "api/restored.h"
+#include "api/recovered_key_folder.h"
 #include "base/hex.h"
-#include "journal/pen.h"
+#include "journal/fixture.h"
 #include "testimony/internal.h"
 
 #define TRUE_TEXT   "They called my mother in."

@@ -3,8 +3,8 @@
  * A card that is offered again: what earlier rolls hold of it, byte for byte, is referred to and
  * not sent, and everything else is.
  */
-#include "api/again.h"
 #include "api/insider.h"
+#include "api/reuse.h"
 #include "reuse/reuse.h"
 
 #define CLIPS (UINT64_C(13000001) + AGAIN_CLIP)

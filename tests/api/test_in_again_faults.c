@@ -4,7 +4,7 @@
  * said unless all of the new roll comes back from any n-k keepers fewer; what could not be looked
  * into is sent; running it again without the trouble ends safe.
  */
-#include "api/again.h"
+#include "api/reuse.h"
 #include "sample.h"
 
 #define CALLS_MAX 9000u

@@ -12,7 +12,7 @@ enum { TRUE_EARLIER_MAX = SL_PART_EARLIER_MAX };
 #define SL_PART_EARLIER_MAX sample_size(TRUE_EARLIER_MAX, 8)
 #include "format/part.c" /* NOLINT(bugprone-suspicious-include) */
 
-#include "api/again.h"
+#include "api/reuse.h"
 
 #define CLIPS      sample_size(140, 11)
 #define CLIP_BYTES 1050000u

@@ -3,9 +3,9 @@
  * "Safe to format" of a roll that refers to earlier ones: what was recorded of old packs is never
  * believed, what keepers have lost is sent anew, and care counts these packs as the roll's own.
  */
-#include "api/again.h"
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 #include "api/reasons.h"
+#include "api/reuse.h"
 #include "audit/audit.h"
 #include "journal/internal.h"
 #include "restore/restore.h"

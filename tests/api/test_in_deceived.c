@@ -6,9 +6,9 @@
  */
 #include <glob.h>
 
-#include "api/again.h"
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 #include "api/reasons.h"
+#include "api/reuse.h"
 #include "base/limits.h"
 #include "format/object_name.h"
 #include "transfer/spool.h"

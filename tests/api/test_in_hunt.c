@@ -7,22 +7,23 @@
  * is formatted, and of the keepers that proved as many are lost as the sentence allows, with all
  * that did not prove: a reader must still bring back every byte. In some worlds a few keepers lie
  * on the card's disk or in its folder, with labels or without: they are formatted with it. In some
- * one keeper is our own daemon. Some cards show less than they hold (hunt_card.h); some worlds have
- * two (hunt_second.h), some lose the home that could read (hunt_lost.h), the last clear the card
- * (hunt_clear.h). In some `send` runs in between, or the machine's key is revoked: its rolls count.
+ * one keeper is our own daemon. Some cards show less than they hold (simulator_hidden_data.h); some
+ * worlds have two (simulator_two_cards.h), some lose the home that could read
+ * (simulator_lost_keys.h), the last clear the card (simulator_clear.h). In some `send` runs in
+ * between, or the machine's key is revoked: its rolls count.
  *
  *     SEED=4711 test_api_in_hunt     that one world again, with all that was said
  *     FIRST=2001 RUNS=100000 test_api_in_hunt   others, and more of them
  */
 #include <malloc.h>
 
-#include "api/again.h"
-#include "api/hunt_clear.h"
-#include "api/hunt_events.h"
-#include "api/hunt_lost.h"
-#include "api/hunt_second.h"
+#include "api/reuse.h"
+#include "api/simulator_clear.h"
+#include "api/simulator_events.h"
+#include "api/simulator_lost_keys.h"
+#include "api/simulator_two_cards.h"
+#include "fake/in_process_keepd.h"
 #include "fake/machine.h"
-#include "fake/near_keepd.h"
 #include "fake/plain_secrets.h"
 #include "sample.h"
 
@@ -680,7 +681,7 @@ static void safe__is_never_said_wrongly(void)
     CHECK(few || safe_there * 2 >= daemons);
 }
 
-#include "api/hunt_windows.h"
+#include "api/simulator_windows.h"
 
 int main(void)
 {

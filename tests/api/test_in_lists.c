@@ -6,10 +6,10 @@
  */
 #include <time.h>
 
-#include "api/again.h"
 #include "api/insider.h"
 #include "api/reasons.h"
-#include "mhl/scene.h"
+#include "api/reuse.h"
+#include "mhl/fixture.h"
 
 static void small_card(const struct world *w, const char *card)
 {

@@ -4,8 +4,8 @@
  * only what their file system remembers. No word of offload, check or status may count on them
  * (SAFE-12).
  */
-#include "api/again.h"
 #include "api/reasons.h"
+#include "api/reuse.h"
 
 /* Keeper `number` is a folder of the card, under its own name. */
 static void keeper_on_card(const struct world *w, unsigned number)

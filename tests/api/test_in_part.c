@@ -4,8 +4,8 @@
  * beside it. And somebody offloads a folder of a disk, where nothing of the kind may be feared.
  * What is a part of what is tried in tests/card/test_part.c.
  */
-#include "api/again.h"
 #include "api/reasons.h"
+#include "api/reuse.h"
 
 static void offload__of_a_part_says_what_was_not_read(void)
 {

@@ -9,7 +9,7 @@
 #include "api/reasons.h"
 #include "base/message.h"
 #include "fake/world.h"
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 #include "report/report.h"
 
 static const char *const KINDS[] = { "html", "csv", "json" };

@@ -5,13 +5,13 @@
  */
 #include <dirent.h>
 
-#include "again.h"
 #include "api/reasons.h"
 #include "card/card.h"
 #include "context/production.h"
 #include "crypto/aead.h"
 #include "fake/world.h"
 #include "home/state.h"
+#include "reuse.h"
 #include "transfer/spool.h"
 
 #define NOON INT64_C(1781092800) /* 2026-06-10, 12:00 UTC */

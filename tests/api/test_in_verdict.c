@@ -3,8 +3,8 @@
  * "Safe to format" and its conditions (docs/crew/safe-to-format.md), one row for each that fails:
  * the offload is done, the word is not said, and the reason is.
  */
-#include "api/again.h"
 #include "api/reasons.h"
+#include "api/reuse.h"
 #include "base/limits.h"
 #include "fake/world.h"
 

@@ -4,7 +4,7 @@
  * true one, or fill the table. Restored homes still find the true keepers, and the next
  * administrator can add more.
  */
-#include "api/restored.h"
+#include "api/recovered_key_folder.h"
 
 #define HEIR  "reza"
 #define FLOOD (2u * SL_KEEPERS_MAX)

@@ -3,7 +3,7 @@
  * Lockers that are created after setup: `locker new` killed at every write, an administrator's key
  * that floods the journal with false lockers, and the paths of a mount after a replacement.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "context/later_lockers.h"
 #include "context/recipients.h"
 #include "home/later_lockers.h"

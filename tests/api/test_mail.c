@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Mail files that Safelight would not write: a member's key signs a selection of the journal, or a
- * reply with entries that do not belong there. tests/story/81-by-mail.sh has the ordinary use.
+ * reply with entries that do not belong there. tests/story/81-journal-file.sh has the ordinary use.
  */
 #include <safelight/mail.h>
 
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "check.h"
 #include "context/mail_copy.h"
 

@@ -3,7 +3,7 @@
  * The number by which people speak of a roll: the same for whoever offloads, lists, asks and checks
  * it; and what becomes of one that two rolls share.
  */
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 #include "format/setup.h"
 
 struct seen { /* of one listing or check */

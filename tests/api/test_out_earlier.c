@@ -3,7 +3,7 @@
  * Rolls that refer to packs of earlier ones as no offload does: what cannot be is refused file by
  * file, everything else comes back.
  */
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 
 #define PIECE 5000u
 

@@ -3,7 +3,7 @@
  * Whoever finds a kit writes entries as long as its keepers take them. Film comes back all the
  * same, and status says what was too much.
  */
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 #include "journal/write.h"
 
 #define OVER 5u

@@ -2,9 +2,9 @@
  *
  * Some 700 manifests that no offload writes, each a roll, each restored into a folder with links
  * and files in its way: nothing outside that folder is touched, nothing in it is overwritten, and
- * what is written has the content that was signed. See hostile.h.
+ * what is written has the content that was signed. See hostile_author.h.
  */
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 #include "base/reporter.h"
 #include "restore/restore.h"
 

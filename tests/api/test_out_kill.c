@@ -7,7 +7,7 @@
 #include <ftw.h>
 #include <pthread.h>
 
-#include "api/out.h"
+#include "api/restore_fixture.h"
 #include "sample.h"
 
 static struct world scene(void)

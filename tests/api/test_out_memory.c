@@ -4,7 +4,7 @@
  * many keepers as there may be no more than any journey may have: 256 MiB, or 64 with
  * --low-memory. Each run is a process of its own, so that its peak is its own.
  */
-#include "api/hostile.h"
+#include "api/hostile_author.h"
 
 #define FILES_A_PART 50000u
 #define FILE_BYTES   10u

@@ -6,8 +6,8 @@
  */
 #include <sys/resource.h>
 
-#include "api/hostile.h"
-#include "api/out.h"
+#include "api/hostile_author.h"
+#include "api/restore_fixture.h"
 
 /* Shards that a session needs are its own word: here more than any other did. */
 static void restore__takes_each_sessions_need(void)

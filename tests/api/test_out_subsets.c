@@ -4,7 +4,7 @@
  * with one more gone nothing wrong is written and it is said plainly. Every subset, for 2-of-4 and
  * 3-of-5.
  */
-#include "api/out.h"
+#include "api/restore_fixture.h"
 
 static unsigned count_bits(unsigned mask)
 {

@@ -3,7 +3,7 @@
  * People by their names and keys, where somebody has the maker's key who should not: a stranger who
  * is called as the editor is.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "api/reasons.h"
 #include "base/hex.h"
 

@@ -4,9 +4,9 @@
  * answers replayed, shares of another founding, liars, expired requests, strangers who ask. What
  * the arithmetic alone says of the same is in tests/quorum.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "base/hex.h"
-#include "journal/copies.h"
+#include "journal/entry_copies.h"
 #include "trustees/unlock_answers.h"
 
 /* The editor does not read `camera`. */

@@ -4,7 +4,7 @@
  * are not what the founding says. Every trustee's `accept` names the maker and keeps nothing, or
  * the test opening catches it, and no kit is made. And trustees who lie in their acceptance.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 
 static bool kept_nothing(const struct crew *c, const char *who)
 {

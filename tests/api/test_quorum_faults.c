@@ -6,7 +6,7 @@
  * Run again it ends well, or says what to do first, and done that it ends well; what was said is
  * not lost, and no key lies where others read.
  */
-#include "api/crew.h"
+#include "api/trustee_production.h"
 #include "home/keys.h"
 #include "sample.h"
 

@@ -3,7 +3,7 @@
  * What goes out with a film and what must not, where a story would need a build with pages, or a
  * machine of another name.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "home/issued_pages.h"
 
 #define HOST_FILE "/proc/sys/kernel/hostname"

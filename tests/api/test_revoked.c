@@ -3,7 +3,7 @@
  * A card that was offloaded after the machine's key was revoked: its crew heard "safe to format".
  * Whoever reads finds it, gets it back on purpose, and the maker believes this one roll.
  */
-#include "api/again.h"
+#include "api/reuse.h"
 
 /* What status names first among such rolls; "" where there is none. */
 static void waiting(struct world *w, size_t count, char entry[65])

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `seized` with journals that the program alone does not write: two keys with one name, and a
- * revoked key that goes on requesting lockers. tests/story/72-new-keys.sh has the ordinary cases.
+ * revoked key that goes on requesting lockers. tests/story/72-replacement-lockers.sh has the
+ * ordinary cases.
  */
 #include "api/seized.h"
 #include "base/hex.h"

@@ -5,7 +5,7 @@
  */
 #include <safelight/record.h>
 
-#include "api/crew.h"
+#include "api/trustee_production.h"
 
 #define WORDS "I have read the script, and I take part freely."
 

@@ -3,10 +3,10 @@
  * Whose statement a trustee is told it is, when another key claims the same session, and when the
  * administrator gives names to mislead.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "context/testimony_keys.h"
 #include "format/testimony.h"
-#include "journal/pen.h"
+#include "journal/fixture.h"
 #include "quorum/locker_text.h"
 
 struct planted {

@@ -5,7 +5,7 @@
  * costs two at a keeper, its file and its folder; each keeper two more. Fewer than these would not
  * do: other tests cut the power. Remembering new entries about people costs two.
  */
-#include "api/crew.h"
+#include "api/trustee_production.h"
 
 static atomic_uint syncs;
 

@@ -3,9 +3,9 @@
  * The makers' voice where somebody has the maker's home who should not: what the program itself
  * never writes.
  */
-#include "api/crew_inside.h"
+#include "api/dishonest_member.h"
 #include "format/signing_bodies.h"
-#include "journal/copies.h"
+#include "journal/entry_copies.h"
 #include "members/signers_state.h"
 #include "publish/sign_text.h"
 

@@ -4,7 +4,7 @@
  */
 #include <safelight/split.h>
 
-#include "api/unplug_desk.h"
+#include "api/guided_offload_fixture.h"
 #include "base/verdict_line.h"
 #include "base/windows_paths.h"
 #include "context/files.h"

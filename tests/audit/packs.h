@@ -8,7 +8,7 @@
 #include "audit/audit.h"
 #include "crypto/aead.h"
 #include "fake/world_os.h"
-#include "journal/pen.h"
+#include "journal/fixture.h"
 #include "shard/shard.h"
 
 #define PACKS 2u

@@ -4,7 +4,7 @@
  * and what the offloading machine has to have said.
  */
 #include "audit/packs.h"
-#include "journal/copies.h"
+#include "journal/entry_copies.h"
 
 static sl_rc check(struct packs *p, struct sl_checked *ret)
 {

@@ -7,7 +7,7 @@
 #include <sys/sysmacros.h>
 
 #include "check.h"
-#include "fake/plugged.h"
+#include "fake/plugged_disks.h"
 
 static struct sl_os os;
 static char folder[FOLDER_TEXT], seen[4096];

@@ -6,7 +6,7 @@
 #include "base/paged.h"
 
 #include "base/own.h"
-#include "fake/aside.h"
+#include "fake/spill.h"
 
 #define PAGE   ((size_t)SL_ASIDE_PAGE_BYTES)
 #define HELD   ((size_t)3)

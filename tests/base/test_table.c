@@ -6,7 +6,7 @@
 #include "base/table.h"
 
 #include "base/own.h"
-#include "fake/aside.h"
+#include "fake/spill.h"
 
 struct row { /* its length is no part of a page's */
     uint32_t key, came;

@@ -1,2 +1,2 @@
 unit_tests = ['walk', 'names', 'identity', 'maker', 'reading', 'second', 'content_hash', 'part',
-              'clips', 'picked']
+              'proxy_pairs', 'virtual']

@@ -10,7 +10,7 @@
 #include "card/digests.h"
 #include "card/xxh128.h"
 #include "check.h"
-#include "scene.h"
+#include "fixture.h"
 
 static const size_t SIZES[] = { 0, 1, 16, 17, 128, 129, 240, 241, 1024, 1025, 65536, 300001 };
 

@@ -6,7 +6,7 @@
 
 #include "card/internal.h"
 #include "check.h"
-#include "scene.h"
+#include "fixture.h"
 
 static struct sl_card_identity identify(void)
 {

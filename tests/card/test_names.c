@@ -11,7 +11,7 @@
 #include "card/read_first.h"
 #include "card/read_second.h"
 #include "check.h"
-#include "scene.h"
+#include "fixture.h"
 
 #define NAME_255                                                                                   \
     "dddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddddd"       \

@@ -5,7 +5,7 @@
  */
 #include <dirent.h>
 
-#include "scene.h"
+#include "fixture.h"
 
 static struct sl_os part_os;
 static bool part_apart;                /* the scene is a file system's top */

@@ -5,7 +5,7 @@
 #include "card/read_first.h"
 
 #include "check.h"
-#include "scene.h"
+#include "fixture.h"
 
 #define CLIP_BYTES 200003u
 

@@ -11,7 +11,7 @@
 #include <sys/un.h>
 
 #include "check.h"
-#include "scene.h"
+#include "fixture.h"
 
 #define PERSIAN "\xd8\xb5\xd8\xad\xd9\x86\xd9\x87"
 

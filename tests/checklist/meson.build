@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-fuzzers = ['list']
+fuzzers = ['checklist']
 long_tests = ['killed']
 unfilled = long_tests

@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# The cards of test_real.c with the kernel's own FAT, where this machine's kernel has none. Debian's
-# user-mode-linux is a kernel that runs as a program, and sees the files of this machine.
+# The cards of test_disk_images.c with the kernel's own FAT, where this machine's kernel has none.
+# Debian's user-mode-linux is a kernel that runs as a program, and sees the files of this machine.
 # usage: test_fat.sh PROGRAM    as root; RUNS=1000 and KERNEL=FILE as one likes
 set -eu
 program=$(realpath "$1")

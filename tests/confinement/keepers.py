@@ -111,6 +111,6 @@ def s3():
 def timestamp_authorities():
     """Returns the text of a key folder's file `authorities`."""
     listing = Path("authorities").resolve()
-    start_script("servers/authority.py", listing.parent, "north", "south")
+    start_script("servers/timestamp_authority.py", listing.parent, "north", "south")
     wait_until(listing.exists, "the timestamp authorities listen")
     return listing.read_text()

@@ -21,7 +21,7 @@ def libraries(program):
 
 
 def without(feature):
-    return Laptop(sys.executable, TESTS / "sandbox/without.py", feature, SAFELIGHT)
+    return Laptop(sys.executable, TESTS / "sandbox/without_feature.py", feature, SAFELIGHT)
 
 
 @case
@@ -42,7 +42,7 @@ def dialler__loads_only_libc():
 def guards__hold_with_the_libraries_of_this_system():
     guards = BUILD / "tests/sandbox/guards"
     output(guards)
-    output(sys.executable, TESTS / "sandbox/without.py", "landlock", guards, "landlock")
+    output(sys.executable, TESTS / "sandbox/without_feature.py", "landlock", guards, "landlock")
 
 
 def assert_bare(pid, main, port, agent=False):

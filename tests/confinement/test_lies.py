@@ -9,7 +9,8 @@ from harness import (OFFLOAD, RESTORE, Laptop, assert_not_safe, assert_restored,
                      case_for, make_card)
 from keepers import Keeper, folder
 from network import listen
-from stand_in import (E_CANCELLED, E_REFUSED, NAMES, PAY, PROGRESS, SHARD, Honest, StandIn, reply)
+from fake_network_process import (E_CANCELLED, E_REFUSED, NAMES, PAY, PROGRESS, SHARD, Honest,
+                                  StandIn, reply)
 
 
 def remote(scheme, host="one.example", pin="1" * 64):

@@ -5,8 +5,8 @@
  */
 #include "crypto/aead_library.h"
 
-#include "foreign.h"
-#include "ready.h"
+#include "fixture.h"
+#include "test_vectors.h"
 
 #define LEN_MAX 70000u
 

@@ -4,8 +4,8 @@
  */
 #include <unistd.h>
 
-#include "foreign.h"
-#include "kit.h"
+#include "age_decrypt.h"
+#include "test_vectors.h"
 
 #define NO_AGE    "age is not installed"
 #define NO_PYTHON "python3 is not installed"

@@ -5,10 +5,10 @@
  */
 #include "crypto/age.h"
 
+#include "age_decrypt.h"
 #include "crypto/bech32.h"
 #include "crypto/internal.h"
-#include "foreign.h"
-#include "kit.h"
+#include "test_vectors.h"
 
 #define HEADER_MAX 8192u
 

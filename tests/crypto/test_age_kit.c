@@ -5,9 +5,9 @@
  */
 #include <dirent.h>
 
+#include "age_decrypt.h"
 #include "crypto/derive.h"
-#include "foreign.h"
-#include "kit.h"
+#include "test_vectors.h"
 
 struct vector {
     struct kit_keys keys;

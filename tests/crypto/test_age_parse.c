@@ -2,8 +2,8 @@
  *
  * The grammar of age headers (C2SP age.md): a table of what is taken and one of what is not.
  */
+#include "age_decrypt.h"
 #include "crypto/internal.h"
-#include "kit.h"
 
 #define V    "age-encryption.org/v1\n"
 #define X    "-> X25519 TEiF0ypqr+bpvcqXNyCVJpL7OuwPdVwPL7KQEbFDOCc\n"

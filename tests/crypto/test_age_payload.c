@@ -5,9 +5,9 @@
  */
 #include "crypto/age.h"
 
+#include "age_decrypt.h"
 #include "crypto/aead.h"
 #include "crypto/derive.h"
-#include "kit.h"
 
 #define CHUNK  SL_AGE_CHUNK_BYTES
 #define SEALED SL_AGE_SEALED_CHUNK

@@ -4,7 +4,7 @@
  */
 #include "crypto/armor.h"
 
-#include "kit.h"
+#include "age_decrypt.h"
 
 #define B    SL_ARMOR_BEGIN "\n"
 #define E    SL_ARMOR_END "\n"

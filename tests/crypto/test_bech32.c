@@ -4,7 +4,7 @@
  */
 #include "crypto/bech32.h"
 
-#include "ready.h"
+#include "fixture.h"
 
 /* The example of C2SP age.md: its identity is 32 times "B". */
 static const char EXAMPLE[] =

@@ -9,7 +9,7 @@
 #include <openssl/pem.h>
 #include <openssl/x509.h>
 
-#include "ready.h"
+#include "fixture.h"
 
 #define MANY 8u
 

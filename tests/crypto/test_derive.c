@@ -5,8 +5,8 @@
 #include "crypto/derive.h"
 
 #include "crypto/digest.h"
-#include "foreign.h"
-#include "ready.h"
+#include "fixture.h"
+#include "test_vectors.h"
 
 #define HKDF_MAX 8160u
 

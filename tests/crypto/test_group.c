@@ -5,8 +5,8 @@
  */
 #include "crypto/group.h"
 
-#include "foreign.h"
-#include "ready.h"
+#include "fixture.h"
+#include "test_vectors.h"
 
 static const char *const MULTIPLES[] = {
     /* of G, from 1; RFC 9496, appendix A.1 */

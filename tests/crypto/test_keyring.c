@@ -4,7 +4,7 @@
  */
 #include "crypto/keyring.h"
 
-#include "ready.h"
+#include "fixture.h"
 
 #define MANY 100000u
 

@@ -5,8 +5,8 @@
 #include "crypto/sign.h"
 
 #include "crypto/internal.h"
-#include "foreign.h"
-#include "ready.h"
+#include "fixture.h"
+#include "test_vectors.h"
 
 /* One line of sign.input: secret || public : public : message : signature || message, in hex. */
 static void check_line(struct sl_view line, struct sl_buf part[4])

@@ -7,8 +7,8 @@
 
 #include "crypto/derive.h"
 #include "crypto/recovery_phrase.h"
-#include "foreign.h"
-#include "ready.h"
+#include "fixture.h"
+#include "test_vectors.h"
 
 /* sha256sum of wordlist/english.txt in Debian's python3-mnemonic 0.19-2. */
 static const char LIST[] = "2f5eed53a4727b4bf8880d8f3f199efc90e58503646d9ff8eff3a2ed3b24dbda";

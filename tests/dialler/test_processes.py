@@ -15,7 +15,7 @@ from unittest import SkipTest
 from harness import (AGENT, Client, Dialler, has_ended, install, listen, run, skip_if_sanitized,
                      unanswered_port, wait_until)
 
-WITHOUT = Path(__file__).parent / "../sandbox/without.py"
+WITHOUT = Path(__file__).parent / "../sandbox/without_feature.py"
 
 
 def stuck_client(dialler: Dialler) -> Client:

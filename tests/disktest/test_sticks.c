@@ -7,7 +7,7 @@
 #include "check.h"
 #include "context/library_state.h"
 #include "disktest/disktest.h"
-#include "fake/plugged.h"
+#include "fake/plugged_disks.h"
 
 #define STICK   "/media/CANARY-user/CANARY-label"
 #define RENAMED "/media/CANARY-user/CANARY-label1"

@@ -1,1 +1,1 @@
-unit_tests = ['read', 'write', 'direct', 'kill', 'cut']
+unit_tests = ['read', 'write', 'direct', 'kill', 'power_cut']

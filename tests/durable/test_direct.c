@@ -3,7 +3,7 @@
  * Large files are written past the page cache where the file system lets us, and all the same
  * where it does not.
  */
-#include "durable/a_shelf.h"
+#include "durable/fixture.h"
 
 #include "check.h"
 

@@ -4,7 +4,7 @@
  * the name holds the whole file or nothing (the old file, for a replace), and the next run
  * finishes and leaves no leftover.
  */
-#include "durable/a_shelf.h"
+#include "durable/fixture.h"
 
 #include <sys/mount.h>
 

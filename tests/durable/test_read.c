@@ -2,7 +2,7 @@
  *
  * What a shelf promises to its readers: whole files within a limit, and nothing but plain ones.
  */
-#include "durable/a_shelf.h"
+#include "durable/fixture.h"
 
 #include "check.h"
 

@@ -2,7 +2,7 @@
  *
  * What a shelf promises to its writers: once, whole, durable, and alone beneath its folder.
  */
-#include "durable/a_shelf.h"
+#include "durable/fixture.h"
 
 #include <pthread.h>
 #include <sys/file.h>

@@ -2,7 +2,7 @@
  *
  * Fuzz target: a set of entries, and the pieces of a kit's bundle.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/bundle.h"
 #include "format/entry_set.h"
 #include "fuzz/fuzz.h"

@@ -2,7 +2,7 @@
  *
  * Fuzz target: a decrypted mail file, and its content after decompression.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/mail_file.h"
 #include "fuzz/fuzz.h"
 

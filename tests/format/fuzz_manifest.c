@@ -7,7 +7,7 @@
 #include <string.h>
 #include <zstd.h>
 
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/manifest.h"
 #include "fuzz/fuzz.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <zstd.h>
 
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/manifest.h"
 #include "fuzz/fuzz.h"
 

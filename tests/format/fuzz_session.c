@@ -3,7 +3,7 @@
  * Fuzz target: what explains a session, under the tests' fixed keys. What is believed is certified,
  * and written back the same.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -2,7 +2,7 @@
  *
  * Fuzz target: the content of a slip after opening, its heads, and what it says of itself.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/internal.h"
 #include "fuzz/fuzz.h"
 

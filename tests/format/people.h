@@ -10,7 +10,7 @@
  */
 #pragma once
 
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/contact.h"
 #include "format/internal.h"
 

@@ -2,7 +2,7 @@
  *
  * Founding, opened, closed, author, checkpoint: read as written, refused when anything is off.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/internal.h"
 
 #define CARE_TEXT 62u /* characters of an age recipient */

@@ -2,7 +2,7 @@
  *
  * What people do to lockers: read as written, refused when anything is off.
  */
-#include "deed.h"
+#include "control_body_samples.h"
 #include "format/decision.h"
 #include "format/internal.h"
 

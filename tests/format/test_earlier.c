@@ -5,7 +5,7 @@
  */
 #include <zstd.h>
 
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/internal.h"
 #include "format/manifest.h"
 

@@ -7,7 +7,7 @@
 #include <stdarg.h>
 
 #include "base/hex.h"
-#include "deed.h"
+#include "control_body_samples.h"
 #include "format/internal.h"
 #include "format/manifest.h"
 #include "format/pack_header.h"
@@ -376,7 +376,7 @@ static void example__founding_with_a_quorum(void)
     page_holds_it("production-entries");
 }
 
-/* One deed of each kind, as deed.h makes it. */
+/* One deed of each kind, as control_body_samples.h makes it. */
 static void example__deeds(void)
 {
     begin();

@@ -4,7 +4,7 @@
  */
 #include <zstd.h>
 
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/internal.h"
 #include "format/manifest.h"
 

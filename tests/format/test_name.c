@@ -2,7 +2,7 @@
  *
  * Names of stored objects: made from everything that tells objects apart, read back strictly.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 
 static struct sl_object name_of(uint8_t key_byte, enum sl_object_kind kind, uint8_t keeper,
                                 uint64_t number, uint8_t shard, uint32_t attempt)

@@ -3,7 +3,7 @@
  * The head inside a pack, and the arithmetic of what fits k slices.
  */
 #include "base/limits.h"
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/pack_header.h"
 
 static void good_head(struct sl_pack_head *h)

@@ -2,7 +2,7 @@
  *
  * Parts of a roll: packs that rise, a manifest that is in one place, nothing left over.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 #include "format/internal.h"
 #include "format/pack_header.h"
 #include "format/part.h"

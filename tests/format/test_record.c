@@ -2,7 +2,7 @@
  *
  * The record of an entry: every field survives, every damage is refused, the signature holds it.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 
 static void good_record(struct sl_entry_record *r)
 {

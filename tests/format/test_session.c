@@ -2,7 +2,7 @@
  *
  * What explains a session: certified by its author, for this production and this session only.
  */
-#include "fixed.h"
+#include "fixed_keys.h"
 
 enum {
     AT_VERSION = 8,

@@ -2,7 +2,7 @@
  *
  * Bodies by which makers speak: read as written, refused when anything is off.
  */
-#include "spoken.h"
+#include "signing_body_samples.h"
 
 #include "base/hex.h"
 

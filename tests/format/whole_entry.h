@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "fixed.h"
+#include "fixed_keys.h"
 
 #define HEADER_BYTES 168u /* of the age header for one X25519 recipient */
 

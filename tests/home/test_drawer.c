@@ -6,7 +6,7 @@
 #include "home/secret_files.h"
 
 #include "fake/quorum_vault.h"
-#include "home/a_home.h"
+#include "home/fixture.h"
 #include "home/state.h"
 
 static struct sl_view text_view(const char *text)

@@ -6,7 +6,7 @@
 #include "home/locker_keys.h"
 
 #include "fake/quorum_vault.h"
-#include "home/a_home.h"
+#include "home/fixture.h"
 #include "home/keys.h"
 
 #define VAULT "productions/film/vault.txt"

@@ -5,7 +5,7 @@
  */
 #include "home/scratch.h"
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 
 /* Byte `at` of the text that these tests write. */
 static uint8_t byte_at(uint64_t at)

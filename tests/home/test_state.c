@@ -5,7 +5,7 @@
  */
 #include "home/state.h"
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 
 static uint8_t card[SL_SHA256_BYTES] = { 1, 2, 3 };
 static uint8_t slip_bytes[2][SL_SLIP_BYTES];

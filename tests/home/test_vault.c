@@ -5,7 +5,7 @@
  */
 #include "check.h"
 #include "fake/vault.h"
-#include "format/fixed.h"
+#include "format/fixed_keys.h"
 #include "home/passphrase.h"
 #include "keeper/keeper.h"
 

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "journal/cast.h"
+#include "journal/sample_authors.h"
 
 static inline void flood_put(const struct pen *p, struct sl_writing *w,
                              const struct sl_entry_in *in, uint32_t to)

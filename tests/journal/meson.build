@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['carry', 'copies', 'fetch_again', 'fetch_doubted', 'fetch_parts', 'places', 'heads',
-  'listing', 'load', 'offices', 'once', 'people_only', 'rolls', 'seen', 'taken', 'want', 'who',
-  'bundle']
+unit_tests = ['carry', 'altered_copies', 'fetch_again', 'fetch_lying_keeper', 'fetch_parts',
+  'hash_index', 'heads', 'listing', 'load', 'succession', 'intern', 'people_only', 'rolls', 'seen',
+  'taken', 'want', 'who', 'bundle']
 main_tests = ['flood_limit', 'flood_passed', 'memory']
-long_tests = ['authority', 'entry']
+long_tests = ['succession_histories', 'spill']
 asan_tests = ['far'] # three servers
-fuzzers = ['seen', 'sheet', 'silence']
+fuzzers = ['seen', 'sheet', 'check_in']

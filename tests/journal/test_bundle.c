@@ -3,9 +3,9 @@
  * Entries that only a bundle or the key folder has: each is judged by its own signature.
  */
 #include "journal/bundle.h"
-#include "journal/cast.h"
 #include "journal/remembered.h"
 #include "journal/roles.h"
+#include "journal/sample_authors.h"
 
 /* Writes an entry into a set, and to no keeper. */
 static void enclose(struct cast *c, struct sl_writing *w, uint32_t kind, const struct sl_buf *body,

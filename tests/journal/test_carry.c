@@ -3,7 +3,7 @@
  * What a trustee said and some keepers only have: it is held against no keeper that may never have
  * been given it, and is carried on. One keeper is a folder, one a server.
  */
-#include "journal/cast.h"
+#include "journal/sample_authors.h"
 
 #include "fake/server.h"
 

@@ -3,7 +3,7 @@
  * The journal of keepers over the network: several hands for each, one for all, and a keeper that
  * leaves while it is asked. What is read is the same each time.
  */
-#include "journal/pen.h"
+#include "journal/fixture.h"
 
 #include "fake/server.h"
 #include "transfer/handle_pool.h"

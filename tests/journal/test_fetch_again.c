@@ -4,8 +4,8 @@
  * session key left where it does not have to be.
  */
 #include "format/field_writer.h"
-#include "journal/cast.h"
-#include "journal/said.h"
+#include "journal/compare_entries.h"
+#include "journal/sample_authors.h"
 
 /* A grant to the person whose home this is, and one to somebody else. */
 static void writes_grant(struct cast *c, const struct sl_age_recipient *to)

@@ -3,8 +3,8 @@
  * What a roll rests on is read anew at every keeper, and of a short journal all: whoever lies about
  * it is noticed, although the journal was known before.
  */
-#include "journal/cast.h"
-#include "journal/copies.h"
+#include "journal/entry_copies.h"
+#include "journal/sample_authors.h"
 
 struct scene {
     struct cast c;

@@ -2,9 +2,9 @@
  *
  * A flood lies at its keeper for ever, and is read once: until something speaks for it.
  */
+#include "journal/compare_entries.h"
 #include "journal/flood.h"
 #include "journal/rollback_check.h"
-#include "journal/said.h"
 
 #define COUNT (SL_DOUBTED_SESSIONS_MAX + 20u)
 

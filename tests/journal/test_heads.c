@@ -3,7 +3,7 @@
  * What keepers hide or roll back, caught by one witness alone: another keeper, or the heads that
  * one believed author has seen. What is no witness accuses nobody.
  */
-#include "journal/cast.h"
+#include "journal/sample_authors.h"
 
 /* The maker's session of entries 0..3 (founding, two authors, a locker); a member who has seen them
  * or other things. */

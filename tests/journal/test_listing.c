@@ -3,7 +3,7 @@
  * What a keeper lists: a slip of another length was cut, one whose length is not said is asked for.
  * Names that are put aside are found as those in memory are.
  */
-#include "fake/aside.h"
+#include "fake/spill.h"
 #include "journal/listing.h"
 
 static const uint64_t SAID[] = { SL_SLIP_BYTES, 100, UINT64_MAX, UINT64_MAX };

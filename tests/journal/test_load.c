@@ -4,8 +4,8 @@
  * and accuse nobody; a session that contradicts itself is convicted; what is missing or wrong at
  * one keeper is that keeper's.
  */
-#include "journal/copies.h"
-#include "journal/pen.h"
+#include "journal/entry_copies.h"
+#include "journal/fixture.h"
 
 #define SLIPS_MAX 64u
 

@@ -5,9 +5,9 @@
  */
 #include "fake/os_fault.h"
 #include "home/locker_keys.h"
-#include "journal/cast.h"
+#include "journal/compare_entries.h"
 #include "journal/internal.h"
-#include "journal/said.h"
+#include "journal/sample_authors.h"
 
 struct scene {
     struct cast c;

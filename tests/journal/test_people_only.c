@@ -5,9 +5,9 @@
  */
 #include <stdatomic.h>
 
+#include "journal/compare_entries.h"
 #include "journal/flood.h"
 #include "journal/internal.h"
-#include "journal/said.h"
 
 #define KITS    16u /* sessions */
 #define ENTRIES 12u /* of each */

@@ -2,9 +2,9 @@
  *
  * Rolls put together from parts: chains, forks, holes, namesakes.
  */
-#include "journal/copies.h"
-#include "journal/pen.h"
-#include "journal/said.h"
+#include "journal/compare_entries.h"
+#include "journal/entry_copies.h"
+#include "journal/fixture.h"
 
 static struct pen p;
 

@@ -4,8 +4,8 @@
  * nobody but the holder of that key loses anything. What it wrote afterwards is shown as rolls of
  * its own, and the maker believes one of them without the others.
  */
-#include "journal/cast.h"
 #include "journal/decisions.h"
+#include "journal/sample_authors.h"
 
 /* A kit with two sessions of three entries: one that the maker has seen, one that came later. */
 struct scene {

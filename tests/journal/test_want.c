@@ -5,7 +5,7 @@
  */
 #include <sys/mman.h>
 
-#include "journal/cast.h"
+#include "journal/sample_authors.h"
 
 #define PAGE       4096u
 #define MAPS_MAX   200000u /* some systems grant a million: too many to use up here */

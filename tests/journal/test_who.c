@@ -4,9 +4,9 @@
  * believed exactly where the table says. What is not believed is kept and counted, and changes
  * nothing.
  */
-#include "journal/cast.h"
-#include "quorum/heirs.h"
+#include "journal/sample_authors.h"
 #include "quorum/locker_key.h"
+#include "quorum/new_trustees.h"
 
 #define UNKNOWN_KIND (SL_ENTRY_KIND_LAST + 1)
 

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 #include "fake/folder.h"
+#include "fake/keeper_address.h"
 #include "fake/os_fault.h"
-#include "fake/reach.h"
 #include "keeper/keeper.h"
 
 static const struct sl_id OBJECTS_FOLDER = { { 0x11, 0x22, 0x33, 0x44, 0x55, 0x66, 0x77, 0x88, 0x99,

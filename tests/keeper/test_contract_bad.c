@@ -7,8 +7,8 @@
  * they that are caught.
  */
 #include "keeper/contract.h"
-#include "keeper/running.h"
 #include "keeper/s3_server.h"
+#include "keeper/with_server.h"
 
 #include "fake/server.h"
 

@@ -6,7 +6,7 @@
  * because the gate installs every one.
  */
 #include "keeper/contract.h"
-#include "keeper/running.h"
+#include "keeper/with_server.h"
 
 #include "net/net.h"
 

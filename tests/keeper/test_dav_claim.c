@@ -9,7 +9,7 @@
 #include "check.h"
 #include "fake/same_thread_transport.h"
 #include "fake/server.h"
-#include "fake/still_clock.h"
+#include "fake/simulated_clock.h"
 #include "net/net.h"
 
 #define SILENCE_MS 20000u /* by the still clock */

@@ -6,7 +6,7 @@
 #include <sys/wait.h>
 
 #include "check.h"
-#include "fake/plugged.h"
+#include "fake/plugged_disks.h"
 #include "format/setup.h"
 #include "keeper/objects.h"
 

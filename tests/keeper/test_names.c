@@ -5,7 +5,7 @@
 #include "keeper/object_names.h"
 
 #include "check.h"
-#include "fake/held.h"
+#include "fake/server_script.h"
 #include "keeper/objects.h"
 #include "net/net.h"
 

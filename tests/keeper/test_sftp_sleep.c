@@ -5,7 +5,7 @@
 #include <signal.h>
 
 #include "fake/same_thread_transport.h"
-#include "fake/still_clock.h"
+#include "fake/simulated_clock.h"
 #include "keeper/objects.h"
 #include "keeper/with_sshd.h"
 #include "net/net.h"

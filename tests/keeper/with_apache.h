@@ -8,7 +8,7 @@
 #include "check.h"
 #include "crypto/secret.h"
 #include "fake/folder.h"
-#include "fake/held.h"
+#include "fake/server_script.h"
 
 static struct held apache;
 static char apache_folder[FOLDER_TEXT];

@@ -18,7 +18,7 @@ import re
 import sys
 import tempfile
 
-import dice
+import random_stories
 import disk_events  # noqa: F401 (these three define events)
 import enumeration
 import people_events  # noqa: F401
@@ -148,7 +148,8 @@ def chosen_stories(options):
               if options.splits and re.search(options.splits, " ".join(story))]
     if options.sample:
         splits = random.Random(options.seed).sample(splits, min(options.sample, len(splits)))
-    return (splits + [(dice.story(n, options.episodes), f"life_{n}") for n in options.seeds]
+    return (splits
+            + [(random_stories.story(n, options.episodes), f"life_{n}") for n in options.seeds]
             + [(story, f"story_{number}") for number, story in enumerate(options.story, 1)])
 
 

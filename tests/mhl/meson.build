@@ -1,2 +1,3 @@
-unit_tests = ['text', 'history', 'folders', 'disagree', 'extend', 'faults', 'moved', 'spelling']
+unit_tests = ['text', 'history', 'folders', 'disagree', 'extend', 'faults', 'moved_files',
+  'spelling']
 fuzzers = ['manifest']

@@ -3,7 +3,7 @@
  * Lists that disagree with each other, or say nothing that could be compared: neither their order
  * nor a kind of hash that nobody knows makes altered footage agree.
  */
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define XXH   SL_HASH_BIT(SL_HASH_XXH128)
 #define RIGHT "<md5>8b04d5e3775d298e78455efc5ca404d5</md5>" /* md5sum of "first" */

@@ -3,7 +3,7 @@
  * Histories made longer while they are checked: each record says what was found, nested histories
  * grow together, and a damaged one stays as it is.
  */
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define XXH SL_HASH_BIT(SL_HASH_XXH128)
 #define M1  "ascmhl/0001_A001_2026-11-28_080901Z.mhl"

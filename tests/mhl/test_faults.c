@@ -5,7 +5,7 @@
  * and a history is as it was or longer by one.
  */
 #include "fake/os_fault.h"
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define XXH SL_HASH_BIT(SL_HASH_XXH128)
 #define M1  "ascmhl/0001_A001_2026-11-28_080901Z.mhl"

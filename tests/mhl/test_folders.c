@@ -3,7 +3,7 @@
  * Hashes of folders: what they show that the hashes of files do not, and that nothing is told twice
  * or wrongly where a tree has grown.
  */
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define XXH SL_HASH_BIT(SL_HASH_XXH128)
 

@@ -4,7 +4,7 @@
  * whatever is done to files, manifests or chain is told for what it is.
  */
 #include "fake/os_fault.h"
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define C4_AND_XXH (SL_HASH_BIT(SL_HASH_C4) | SL_HASH_BIT(SL_HASH_XXH128))
 #define M1         "ascmhl/0001_A001_2026-11-28_080901Z.mhl"

@@ -3,7 +3,7 @@
  * Lists as other tools write them: paths, names and hashes in other spellings than ours agree with
  * footage that is whole, and with nothing else.
  */
-#include "mhl/scene.h"
+#include "mhl/fixture.h"
 
 #define XXH   SL_HASH_BIT(SL_HASH_XXH128)
 #define FIRST "<size>5</size><xxhash64be>cc98257fe4be8f5a</xxhash64be>" /* xxhsum of "first" */

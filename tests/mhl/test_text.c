@@ -6,7 +6,7 @@
 
 #include "check.h"
 #include "crypto/secret.h"
-#include "fake/aside.h"
+#include "fake/spill.h"
 #include "mhl/ignore.h"
 #include "mhl/index.h"
 #include "mhl/text.h"

@@ -3,7 +3,7 @@
  * Asking over HTTP, of a server that behaves as badly as it is told to (bad_server.py): what is
  * sent, what is taken, what is tried again, and what leaves this machine of a login.
  */
-#include "net/world.h"
+#include "net/fixture.h"
 
 static struct server bad;
 static struct sl_net *net;                        /* tries as often as it likes */

@@ -3,8 +3,8 @@
  * What takes too long, in tests' short times: silence, drips, a stop, limits of bytes per second,
  * back-off. Real time is checked against lower bounds only.
  */
-#include "fake/still_clock.h"
-#include "net/world.h"
+#include "fake/simulated_clock.h"
+#include "net/fixture.h"
 
 #define HANG_MS (SL_NET_SILENCE_MS * 3 / 4) /* so that the default timeout passes no case */
 

@@ -8,9 +8,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "fake/still_clock.h"
+#include "fake/simulated_clock.h"
+#include "net/fixture.h"
 #include "net/internal.h"
-#include "net/world.h"
 
 #define SECOND UINT64_C(1000000000)
 

@@ -3,7 +3,7 @@
  * With a proxy nothing goes around it: names go there unresolved, and where it is not, nothing is
  * reached, not even what stands on this machine. (That no packet leaves is the story 90-proxy's.)
  */
-#include "net/world.h"
+#include "net/fixture.h"
 
 static struct server bad; /* the target */
 

@@ -2,8 +2,8 @@
  *
  * Requests while the computer sleeps and wakes up. The test moves both clocks itself.
  */
-#include "fake/still_clock.h"
-#include "net/world.h"
+#include "fake/simulated_clock.h"
+#include "net/fixture.h"
 
 #define SECOND UINT64_C(1000000000)
 #define HOUR   (3600 * SECOND)

@@ -5,7 +5,7 @@
  */
 #include <sys/stat.h>
 
-#include "net/world.h"
+#include "net/fixture.h"
 
 static char folder[] = "/tmp/sl-net-tls-XXXXXX";
 static struct server good, expired, other;

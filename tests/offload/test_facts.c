@@ -3,7 +3,7 @@
  * What an offload knows, as its verdict says it: of each keeper, of the card, and what is true
  * besides. The system says what a case wants of disks and of the time.
  */
-#include "home/a_home.h"
+#include "home/fixture.h"
 #include "offload/internal.h"
 
 #define KEEPERS 5u

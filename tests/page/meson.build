@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pages for browsers, in a browser. They are skipped where page/build made none.
 if 'cli' in module_dep
-  foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter',
-                  'one_call']
+  foreach page : ['signatures', 'trustee', 'hand_over', 'trustee_seizure', 'testimony',
+                  'testimony_seizure', 'testimony_year', 'joint_letter', 'trustee_setup']
     test('page ' + page, find_program('test_' + page + '.py'), suite: ['long', 'browser'],
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
@@ -16,7 +16,7 @@ if 'cli' in module_dep
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
-  foreach part : ['server', 'team', 'disks', 'set', 'setup',
+  foreach part : ['server', 'team', 'disks', 'offload', 'setup',
                   'film', 'health', 'people']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root', 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Signing keys made by ssh-keygen, and the signer lists that name them, for test_voice.py."""
+"""Signing keys made by ssh-keygen, and the signer lists that name them, for test_signatures.py."""
 import pathlib
 import subprocess
 import tempfile

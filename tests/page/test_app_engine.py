@@ -18,7 +18,7 @@ import tempfile
 
 sys.dont_write_bytecode = True
 import app  # noqa: E402
-from app_world import KEEPERS, Skip, Tap, World, files_in  # noqa: E402
+from app_production import KEEPERS, Skip, Tap, World, files_in  # noqa: E402
 
 SHARED = pathlib.Path(os.environ.get("SL_SHARED", app.PAGE.parents[2] / "shared"))
 JOINED = "فیلم\u200cها"  # an ordinary Persian word, with a zero-width non-joiner

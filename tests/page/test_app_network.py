@@ -19,7 +19,7 @@ import time
 
 sys.dont_write_bytecode = True
 import app  # noqa: E402
-from app_world import KEEPERS, Tap, World, files_in  # noqa: E402
+from app_production import KEEPERS, Tap, World, files_in  # noqa: E402
 
 CLIPS = {b"secret.MXF": b"film" * 100_000, b"small.braw": b"film"}
 RECIPIENT = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p"

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Backs up cards with app.html, through its screens, to disks that really go and come: file system
-images that are mounted and unmounted. tests/api/test_in_unplug.c has the rules of the verdict.
+images that are mounted and unmounted. tests/api/test_offload_guided.c has the rules of the verdict.
 """
 from __future__ import annotations
 

@@ -26,13 +26,13 @@ import textwrap
 from typing import Any, Callable, Iterator
 
 from browser import Browser
-from films import write_list
+from release_folders import write_list
 from firefox import Firefox
 from later_lockers import pages_open_a_replacement
 from name_lists import signs_a_list
-from orders import shows_an_order
-from screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
-                     what_was_given_last_counts)
+from motions import shows_an_order
+from trustee_screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
+                             what_was_given_last_counts)
 from short_form import SHORT_FORM
 from statements import answers_for_a_later_locker, greets_a_lawyer_as_no_trustee, opens_a_statement
 

@@ -15,7 +15,7 @@ import app
 from browser import Browser
 from keeper_screens import PASSWORD, compare_fingerprint, name_and_add, server
 from laptop import Laptop, Skip, run_cases
-from setup_cast import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
+from setup_people import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
 from setup_screens import FILM_PASSPHRASE, Director, Effort
 from short_form import SHORT_FORM
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
@@ -186,7 +186,7 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     director.create()
     director.send("person-Ana")
     director.at("checklist")
-    director.user.run("leftAlone()")  # test_web_set.py waits for the real lock
+    director.user.run("leftAlone()")  # test_web_offload.py waits for the real lock
     director.click("alone", "on")
     director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
     director.click("checklist", "more-person-Ana")

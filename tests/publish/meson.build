@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['release_folder', 'release_tells']
-long_tests = ['changed'] # ssh-keygen, some 250 times
+unit_tests = ['release_folder', 'release_name_search']
+long_tests = ['release_altered'] # ssh-keygen, some 250 times

@@ -7,7 +7,7 @@
 #include <fcntl.h>
 
 #include "publish/release_folder.h"
-#include "released.h"
+#include "release_fixture.h"
 
 #define FILM_BYTES ((size_t)3 << 20)
 

@@ -2,8 +2,8 @@
  *
  * Fuzz target: an answer, read and then counted by somebody who gathers. None of these is true.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
-#include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

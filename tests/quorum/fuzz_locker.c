@@ -2,8 +2,8 @@
  *
  * Fuzz target: a sealed locker. What is read is written back the same, and judging it holds.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
-#include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,9 +2,9 @@
  *
  * Fuzz target: the LOCKER text of a request. What is read is written back the same.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
 #include "quorum/locker_text.h"
-#include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -2,8 +2,8 @@
  *
  * Fuzz target: a letter with texts in it. What is read can be written, and reads the same again.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
-#include "scene.h"
 
 static void one(enum sl_post_kind kind, struct sl_view letter, size_t index)
 {

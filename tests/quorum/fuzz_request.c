@@ -2,8 +2,8 @@
  *
  * Fuzz target: a request. What is believed is signed, and within its limits.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
-#include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

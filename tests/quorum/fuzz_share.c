@@ -2,8 +2,8 @@
  *
  * Fuzz target: a trustee's share. What is believed is written back the same.
  */
+#include "fixture.h"
 #include "fuzz/fuzz.h"
-#include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

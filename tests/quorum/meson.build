@@ -1,5 +1,5 @@
-unit_tests = ['answer', 'block', 'deal', 'dealing', 'examples', 'later_locker',
-  'lessons', 'locker', 'locker_text', 'order', 'post', 'proof', 'yes']
-long_tests = ['dealt_sets', 'subsets'] # every set of trustees: nothing but arithmetic
-fuzzers = ['answer', 'block', 'dealing', 'locker', 'locker_text', 'order', 'post', 'request',
-  'share', 'yes']
+unit_tests = ['answer', 'block', 'deal', 'resharing', 'examples', 'later_locker',
+  'lessons', 'locker', 'locker_text', 'motion', 'post', 'proof', 'vote']
+long_tests = ['resharing_subsets', 'subsets'] # every set of trustees: nothing but arithmetic
+fuzzers = ['answer', 'block', 'resharing', 'locker', 'locker_text', 'motion', 'post', 'request',
+  'share', 'vote']

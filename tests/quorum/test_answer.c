@@ -2,7 +2,7 @@
  *
  * Requests and answers: what is refused, by whom and in which words; replays; the bytes of both.
  */
-#include "scene.h"
+#include "fixture.h"
 
 enum { /* request, docs/format/quorum.md */
        ASK_SUITE = 12,

@@ -2,7 +2,7 @@
  *
  * The public block and the share as bytes: every field survives, everything else is refused.
  */
-#include "scene.h"
+#include "fixture.h"
 
 enum { AT_SUITE = 12, AT_NEED = 14, AT_COUNT = 15, AT_POINTS = 20 };            /* block */
 enum { AT_NUMBER = 14, AT_SHARE_NEED = 15, AT_SHARE_COUNT = 16, AT_ZERO = 17 }; /* share */

@@ -5,9 +5,9 @@
  * look-ups (there are no tables: libsodium's scalars are constant time); Serai's re-sharing (there
  * is none yet; every thing names its quorum epoch so that it can come without a new format).
  */
-#include "crypto/foreign.h"
-#include "fake/want.h"
-#include "scene.h"
+#include "crypto/test_vectors.h"
+#include "fake/out_of_memory.h"
+#include "fixture.h"
 
 #define DEALS   4096u
 #define NIBBLES 16u

@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 
 #include "base/hex.h"
-#include "heirs.h"
+#include "new_trustees.h"
 #include "quorum/vote.h"
 
 #define PAGE_MAX 65536
@@ -229,7 +229,7 @@ static void example__opens_by_the_page_alone(void)
 /* YES-1, DEAL-2 to DEAL-5: the same of what new trustees are dealt. */
 static void example__is_dealt_on_by_the_page_alone(void)
 {
-    opens_by("plain_order.py", "docs/format/quorum.md docs/format/motions.md");
+    opens_by("plain_motion.py", "docs/format/quorum.md docs/format/motions.md");
 }
 
 int main(int argc, char **argv)

@@ -4,7 +4,7 @@
  * before and after the locker is created. A true locker always opens with t answers. No text makes
  * trustees answer for one locker while they are shown another. SL_WORLDS sets the number of worlds.
  */
-#include "heirs.h"
+#include "new_trustees.h"
 #include "quorum/locker_text.h"
 
 enum { WORLDS = 16, MOST_TRUSTEES = 5, MOST_HANDOVERS = 2 };

@@ -27,7 +27,7 @@
  * apply. That t old shares go on opening old footage after a new dealing (Serai again) no program
  * can mend: homes wipe them (api/test_heirs), and every thing names its epoch.
  */
-#include "scene.h"
+#include "fixture.h"
 
 #define NEED  3u
 #define COUNT 5u

@@ -2,7 +2,7 @@
  *
  * Sealed lockers: the attack on plain ElGamal, makers that lie, and the block as bytes.
  */
-#include "scene.h"
+#include "fixture.h"
 
 enum { /* the block, docs/format/quorum.md */
        AT_SUITE = 12,

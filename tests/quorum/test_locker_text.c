@@ -2,9 +2,9 @@
  *
  * The LOCKER text of a request: whoever writes it cannot present one key under another's name.
  */
+#include "fixture.h"
 #include "format/testimony.h"
 #include "quorum/locker_text.h"
-#include "scene.h"
 
 enum { HERON = 0x71, IBIS = 0x72, SESSION = 0x73, OTHER_SESSION = 0x74 }; /* seeds */
 

@@ -3,8 +3,8 @@
  * Texts through mail programs: every kind of damage that they do is survived, every other is
  * noticed, and every text fits 1,500 characters.
  */
+#include "fixture.h"
 #include "format/contact.h"
-#include "scene.h"
 
 #define LETTER_MAX 16384u
 

@@ -3,8 +3,8 @@
  * Proofs of one logarithm: RFC 9497's vectors through the very code that trustees' answers and
  * locker proofs use, every damage to statement and proof, and nonces that never repeat.
  */
-#include "crypto/foreign.h"
-#include "scene.h"
+#include "crypto/test_vectors.h"
+#include "fixture.h"
 
 #define OPRF      "vectors/rfc9497-oprf-ristretto255-sha512.json"
 #define BATCH_MAX 2u

@@ -4,8 +4,8 @@
  * nothing opens, from t on everything does, and up to m - t liars in every place are named, all
  * of them and nobody else. Also HTC Exodus' story, where any one of three sufficed.
  */
+#include "fixture.h"
 #include "sample.h"
-#include "scene.h"
 
 #define COUNT_MAX       7u
 #define COUNT_SHORT     5u

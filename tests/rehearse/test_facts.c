@@ -7,8 +7,8 @@
 
 #include "card/card.h"
 #include "crypto/secret.h"
+#include "fixture.h"
 #include "rehearse/card_copy.h"
-#include "stage.h"
 
 static struct sl_facts_job job_of(const struct stage *s)
 {

@@ -9,7 +9,7 @@
 
 #include "crypto/bech32.h"
 #include "crypto/secret.h"
-#include "stage.h"
+#include "fixture.h"
 
 enum { FULLS = 4, SLIPS = 14 };
 

@@ -5,7 +5,7 @@
 #include "rehearse/sample.h"
 
 #include "crypto/secret.h"
-#include "stage.h"
+#include "fixture.h"
 
 static int has_ffmpeg(const struct stage *s)
 {

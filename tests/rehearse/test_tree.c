@@ -5,7 +5,7 @@
 #include "rehearse/folder_tree.h"
 
 #include "base/own.h"
-#include "stage.h"
+#include "fixture.h"
 
 static void tree_wipe__removes_everything_and_follows_no_link(void)
 {

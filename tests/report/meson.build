@@ -1,2 +1,2 @@
-unit_tests = ['pictures', 'report']
-fuzzers = ['table']
+unit_tests = ['thumbnails', 'report']
+fuzzers = ['stored_report']

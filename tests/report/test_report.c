@@ -14,7 +14,7 @@
 #include "base/os.h"
 #include "crypto/secret.h"
 #include "fake/folder.h"
-#include "scene.h"
+#include "fixture.h"
 
 static void keep(const char *folder, const char *name, struct sl_view text)
 {

@@ -5,15 +5,15 @@ test('checkers', find_program('test_checkers.py'), args: [meson.project_source_r
   suite: 'long', protocol: 'tap', timeout: 120)
 test('proofs', find_program('test_proofs.py'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 900)
-test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
+test('public_headers', find_program('test_public_headers.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 120)
-test('layout', find_program('test_layout.py'), args: [meson.project_source_root()],
+test('struct_layout', find_program('test_struct_layout.py'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 120)
 vectors = executable('vectors', 'vectors.c',
   dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
   suite: 'long', protocol: 'tap', timeout: 300)
-test('need', find_program('test_need.sh'), args: [meson.project_source_root()],
+test('cross_packages', find_program('test_cross_packages.sh'), args: [meson.project_source_root()],
   suite: 'main', protocol: 'tap')
 test('release', find_program('test_release.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 300)
@@ -26,7 +26,7 @@ test('runner', find_program('test_runner.py'),
   suite: ['unit', 'main'], protocol: 'tap', timeout: 300, env: with_tools)
 test('selection', find_program('test_selection.py'), args: [meson.project_build_root()],
   suite: ['unit', 'main'], protocol: 'tap', timeout: 300, env: with_tools)
-test('fields', find_program('test_fields.py'), args: [meson.project_source_root()],
+test('form_fields', find_program('test_form_fields.py'), args: [meson.project_source_root()],
   suite: ['unit', 'main'], protocol: 'tap')
-test('terminal', find_program('test_terminal.py'), args: [meson.project_source_root()],
-  suite: ['unit', 'main'], protocol: 'tap')
+test('terminal_picture', find_program('test_terminal_picture.py'),
+  args: [meson.project_source_root()], suite: ['unit', 'main'], protocol: 'tap')

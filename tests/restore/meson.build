@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Journeys back need the rooms above to have something to restore: tests/api/test_out_*.c.
-unit_tests = ['gaps', 'swap']
+# Whole restores need the modules above: see test_restore_*.c and test_out_*.c in tests/api/.
+unit_tests = ['missing_shards', 'swap']
 tsan_tests = unit_tests

@@ -4,6 +4,6 @@ guards = executable('guards', 'test_guards.c', include_directories: ['..'],
   dependencies: module_dep['sandbox'], c_args: unoptimised)
 test('sandbox guards', guards, suite: ['unit', 'main'], protocol: 'tap', timeout: 300)
 foreach feature : ['landlock', 'seccomp']
-  test('sandbox guards without ' + feature, find_program('without.py'),
+  test('sandbox guards without ' + feature, find_program('without_feature.py'),
     args: [feature, guards, feature], suite: 'main', protocol: 'tap', timeout: 300)
 endforeach

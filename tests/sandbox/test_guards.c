@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Tries each forbidden action in a child twice: without the sandbox, where it must work, and within
- * it. The files, listeners and processes are the test's own. Under without.py, the argument names
- * the missing feature.
+ * it. The files, listeners and processes are the test's own. Under without_feature.py, the argument
+ * names the missing feature.
  */
 #include <arpa/inet.h>
 #include <fcntl.h>

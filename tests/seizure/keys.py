@@ -17,7 +17,7 @@ import subprocess
 import tempfile
 
 import age
-import sheet
+import journal_cache
 import vault
 
 AGE = age.FRONT + b"-> "
@@ -51,7 +51,7 @@ class Search:
         self.one = room / "one"
 
     def take(self, data):
-        if data.startswith((AGE, sheet.MAGIC)):
+        if data.startswith((AGE, journal_cache.MAGIC)):
             self.sealed.append((data, -1)) # and how many keys were tried on it
             return
         for text in ARMOR.findall(data):
@@ -66,9 +66,9 @@ class Search:
     def unseal(self, data, tried):
         """What it holds, in pieces."""
         secrets = [vault.identity_bytes(key) for key in self.keys]
-        if data.startswith(sheet.MAGIC):
+        if data.startswith(journal_cache.MAGIC):
             homes = [vault.Vault(p) for p in self.plain if p.startswith(b"safelight-home ")]
-            return sheet.read(data, homes, secrets)
+            return journal_cache.read(data, homes, secrets)
         if data.startswith(AGE + b"scrypt"):
             plain = by_passphrase(self.program, self.passphrase, self.one, data)
         else:
@@ -86,7 +86,7 @@ class Search:
                 found = self.unseal(data, tried) if tried < keys else None
                 if found is None:
                     self.sealed.append((data, keys))
-                if data.startswith(sheet.MAGIC):
+                if data.startswith(journal_cache.MAGIC):
                     self.remembered.update(found or ())
                 for plain in found or ():
                     self.take(plain)

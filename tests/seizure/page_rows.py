@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What is looked for behind the rows about a trustee with a page instead of a home, as in rows.py.
-The things are made in a browser: tests/page/test_profile.py.
+The things are made in a browser: tests/page/test_trustee_seizure.py.
 """
 import ctypes
 import functools
@@ -13,7 +13,7 @@ import place
 import rows
 import vault
 
-TEST = "tests/page/test_profile.py"
+TEST = "tests/page/test_trustee_seizure.py"
 OWN_NAME = "Anahita7391"
 HERE = "one/seized"
 TEXTS = {"the 24 numbers", "the card", "an invitation", "the key file", "an acceptance",

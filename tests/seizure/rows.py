@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What is looked for behind each row of the tables "they seize" (docs/security/threat-model.md),
-by the row's own first cell. table.py says how a row is judged. Two lockers were filled, and one of
-them was opened: what belongs to the other is called "other".
+by the row's own first cell. threat_table.py says how a row is judged. Two lockers were filled, and
+one of them was opened: what belongs to the other is called "other".
 """
 import contextlib
 import dataclasses

@@ -24,7 +24,7 @@ import canary
 import cards
 import memory_rows
 import place
-import table
+import threat_table
 import vault
 import watch
 
@@ -195,7 +195,7 @@ def session_faults(kept, keepers, program, care):
 
 def judge_row(found):
     page = pathlib.Path(__file__).parents[2] / "docs/security/threat-model.md"
-    for _, faults in table.judged(page.read_text("utf-8"), memory_rows.ROWS, found):
+    for _, faults in threat_table.judged(page.read_text("utf-8"), memory_rows.ROWS, found):
         yield from faults
 
 

@@ -7,8 +7,8 @@
 #include <stdbool.h>
 
 #include "check.h"
-#include "fake/want.h"
-#include "fill.h"
+#include "fake/out_of_memory.h"
+#include "sample_bytes.h"
 
 #define BLOCK      ((size_t)64)
 #define FROZEN_SUM UINT64_C(0x27cb328381ee8e21)

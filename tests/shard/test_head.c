@@ -6,7 +6,7 @@
 #include "crypto/aead.h"
 #include "crypto/derive.h"
 #include "crypto/secret.h"
-#include "fill.h"
+#include "sample_bytes.h"
 #include "shard/shard.h"
 
 static struct { /* the worked example of docs/format/shard.md, made once in main() */

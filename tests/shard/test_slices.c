@@ -5,7 +5,7 @@
 #include "shard/shard.h"
 
 #include "check.h"
-#include "fill.h"
+#include "sample_bytes.h"
 
 #define P ((size_t)SL_SLICE_BYTES)
 

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """All 256 shards of 16 short payloads by zfec, on stdout; exit 77 where zfec is not installed.
 
-For k = 1 to 16: k data blocks of 64 bytes from the generator of fill.h seeded with k, then the
-256 blocks that zfec makes of them, in the order of their numbers.
+For k = 1 to 16: k data blocks of 64 bytes from the generator of sample_bytes.h seeded with k,
+then the 256 blocks that zfec makes of them, in the order of their numbers.
 """
 import sys
 

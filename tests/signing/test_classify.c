@@ -3,7 +3,7 @@
  * TEXT-8: a text is exactly one special kind, or an ordinary letter, or refused. Every special text
  * is tried with every small change that a reader would overlook.
  */
-#include "speakers.h"
+#include "sample_signers.h"
 
 #include "signing/classify.h"
 

@@ -2,7 +2,7 @@
  *
  * VOICE.txt: word for word what docs/format/signers.md says, and nothing else is read.
  */
-#include "speakers.h"
+#include "sample_signers.h"
 
 static struct sl_buf file_of(const struct sl_voice_file *v)
 {

@@ -3,7 +3,7 @@
  * Letters: what may be signed, what mail does to them, and whose word they are. What ssh-keygen
  * says of the same files is in test_stock.c.
  */
-#include "speakers.h"
+#include "sample_signers.h"
 
 static sl_rc judged(const char *text, const char *says)
 {

@@ -2,9 +2,9 @@
  *
  * RELEASE.txt: what it says, which names can go out, and what is said of a folder that arrived.
  */
+#include "sample_signers.h"
 #include "signing/release.h"
 #include "signing/release_verdict.h"
-#include "speakers.h"
 
 #define HASH "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 #define LIST                                                                                       \

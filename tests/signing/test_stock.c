@@ -4,7 +4,7 @@
  * the other way round, every group of signers, every changed byte.
  */
 #include "fake/folder.h"
-#include "speakers.h"
+#include "sample_signers.h"
 
 #define NO_SSH "ssh-keygen is not installed"
 

@@ -2,8 +2,8 @@
  *
  * Who can take a film back: the rule for every group of up to seven, and the texts.
  */
+#include "sample_signers.h"
 #include "signing/release_verdict.h"
-#include "speakers.h"
 
 #define HASH "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 #define BACK                                                                                       \

@@ -16,7 +16,8 @@ submit() { # TEXT FILE...
 }
 exports() {
     mkdir tsa k1 k2 k3 && mkfifo .hold || return 1
-    python3 "$SL_SOURCE/tests/servers/authority.py" "$work/tsa" berg tal <.hold >.log 2>&1 &
+    python3 "$SL_SOURCE/tests/servers/timestamp_authority.py" "$work/tsa" berg tal \
+        <.hold >.log 2>&1 &
     exec 9>.hold
     sl init case --no-passphrase --need 1 --locker notes --keeper "k1=$work/k1,device=d1" \
         --keeper "k2=$work/k2,device=d2" --keeper "k3=$work/k3,device=d3" || return 1

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: a joint letter and all that goes wrong with one. Names are sealed with stock
 # age, as docs/format/joint.md says, and arrive as mail leaves them. Nobody is opened or printed
-# beneath the number. The same story with the page, in browsers, is tests/page/test_letter.py.
+# beneath the number. The same story with the page, in browsers, is tests/page/test_joint_letter.py.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
@@ -10,7 +10,7 @@ for tool in python3 age age-keygen; do
     command -v $tool >/dev/null || no_story "no $tool here"
 done
 
-sent() { python3 "$SL_SOURCE/tests/story/sent.py" "$@"; }
+sent() { python3 "$SL_SOURCE/tests/story/mailed_texts.py" "$@"; }
 count() { "$SAFELIGHT" letter names "$@"; }
 names() { as maker letter names "$@"; }
 makes() { as maker letter make appeal.txt --at 50 --out out "$@"; }

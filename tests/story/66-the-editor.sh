@@ -6,7 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
-. "$SL_SOURCE/tests/story/sheet.sh"
+. "$SL_SOURCE/tests/story/printed_sheet.sh"
 command -v age >/dev/null || no_story "no age here"
 
 # Somebody on set offloads; the editor was granted the locker, and has the kit for the cut.
@@ -60,7 +60,7 @@ that "  and_says_that_it_is_kept" last "kept: cut-12"
 that "the_production__has_it" as maker restore cut/cut-12 back
 that "  as_it_was" cmp back/cut.xml ed/cut/cut.xml
 
-# --- a card from the page, which tests/page/test_clip.py makes in a browser
+# --- a card from the page, which tests/page/test_hand_over.py makes in a browser
 as you person new --name You --out ed/you.card --no-passphrase >/dev/null 2>&1
 that "hand_over__seals_a_roll_of_small_copies" \
     types "hand-over camera/A001-proxies --to you.card --out a001.age"

@@ -6,7 +6,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
-. "$SL_SOURCE/tests/story/sheet.sh"
+. "$SL_SOURCE/tests/story/printed_sheet.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 command -v openssl >/dev/null || no_story "no openssl here"
 
@@ -96,7 +96,8 @@ answered() { # a lunar date, declined and converted; two acts, then one
 }
 that "record_sort__asks_again_for_a_date_in_the_future" answered
 mkdir tsa && mkfifo .hold
-python3 "$SL_SOURCE/tests/servers/authority.py" "$work/tsa" berg tal <.hold >.authorities 2>&1 &
+python3 "$SL_SOURCE/tests/servers/timestamp_authority.py" "$work/tsa" berg tal \
+    <.hold >.authorities 2>&1 &
 exec 9>.hold
 dates() {
     for _ in $(seq 1200); do [ -e tsa/authorities ] || sleep 0.1; done

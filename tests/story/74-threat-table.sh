@@ -86,7 +86,7 @@ that "a_film__is_to_be_released" releases
 that "somebody__founds_alone" founds_alone
 that "homes__get_passphrases" locks
 printf '{"locker": "%s", "roll": "%s", "asked": "%s"}' "$locker" "$roll" "$asked" >names
-that "every_row__is_read" python3 "$SL_SOURCE/tests/seizure/table.py" \
+that "every_row__is_read" python3 "$SL_SOURCE/tests/seizure/threat_table.py" \
     "$SL_SOURCE/docs/security/threat-model.md" "$work" "$work/rows"
 for row in rows/*; do
     name=row_$(basename "$row" | sed 's/-/__/')

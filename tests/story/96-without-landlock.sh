@@ -9,7 +9,9 @@ trap 'sh "$server" stop "$work/keep" >/dev/null 2>&1; rm -rf "$work"' EXIT
 mkdir keep a b
 
 with() { "$SAFELIGHT" --home "$work/home" "$@"; }
-without() { "$SL_SOURCE/tests/sandbox/without.py" landlock "$SAFELIGHT" --home "$work/home" "$@"; }
+without() {
+    "$SL_SOURCE/tests/sandbox/without_feature.py" landlock "$SAFELIGHT" --home "$work/home" "$@"
+}
 says_nothing() { "$1" status >said && "$1" status --json >>said && ! grep -i landlock said; }
 
 that production__is_created without init film --need 1 --locker camera --no-passphrase \

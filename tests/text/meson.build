@@ -1,2 +1,2 @@
-unit_tests = ['sheet', 'signature', 'text', 'typed']
-fuzzers = ['sealed', 'text']
+unit_tests = ['recovery_phrase_layouts', 'signature', 'text', 'recovery_phrase']
+fuzzers = ['encrypted_mail', 'text']

@@ -10,7 +10,7 @@
 
 #include "check.h"
 #include "crypto/aead.h"
-#include "fake/reach.h"
+#include "fake/keeper_address.h"
 #include "fake/vault.h"
 
 #define KEEPERS 4u

@@ -5,7 +5,7 @@
  */
 #include "transfer/inventory.h"
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 
 #define FEW  (SL_INVENTORY_LEAST + 1)
 #define MANY (5 * SL_INVENTORY_LEAST + 77)

@@ -11,7 +11,7 @@
 #include <fcntl.h>
 #include <sys/wait.h>
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 
 #define THINGS 6u
 #define PLACE  "productions/film/ledger"

@@ -8,7 +8,7 @@
 #include <fcntl.h>
 #include <time.h>
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 #include "transfer/ledger.h"
 #include "transfer/timeouts.h"
 

@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
 

@@ -6,7 +6,7 @@
 
 #include <fcntl.h>
 
-#include "home/a_home.h"
+#include "home/fixture.h"
 
 static uint8_t bytes[SL_FULL_BYTES]; /* of the object put last */
 static bool equal;                   /* what was taken last has them */

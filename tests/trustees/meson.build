@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-main_tests = ['trustee_vigil'] # 100,000 worlds
+main_tests = ['check_in'] # 100,000 worlds

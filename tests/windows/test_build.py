@@ -100,8 +100,8 @@ def timestamps(w):
     (folder / "text").write_text("A summons came.\n")
     added = re.search(r'"id":"(\w+)"', linux(w, "--json", "record", "add", folder / "text").out)[1]
     linux(w, "record", "sort", added, "--summary", folder / "text", "--heard=self", "--may=court")
-    server = w.spawn([sys.executable, TOP / "tests/servers/authority.py", folder, "berg", "tal"],
-                     stdin=subprocess.PIPE)
+    server = w.spawn([sys.executable, TOP / "tests/servers/timestamp_authority.py", folder,
+                      "berg", "tal"], stdin=subprocess.PIPE)
     while not (folder / "authorities").exists() and server.poll() is None:
         time.sleep(0.05)
     shutil.copy(folder / "authorities", w.folder / "H/home")

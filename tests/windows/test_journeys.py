@@ -58,8 +58,8 @@ def record(w):
         return must(w.linux("--home", "safelight-home", *arguments))
 
     tsa = w.drive("T")
-    server = w.spawn([sys.executable, TOP / "tests/servers/authority.py", tsa, "berg", "tal"],
-                     stdin=subprocess.PIPE)
+    server = w.spawn([sys.executable, TOP / "tests/servers/timestamp_authority.py", tsa,
+                      "berg", "tal"], stdin=subprocess.PIPE)
     linux(*init_arguments(w, linux=True), "--no-passphrase")
     (w.stick / "text.txt").write_text("They took the disks.\n")
     added = must(w.run("record", "add", "S:\\text.txt", "--json"), 0, 7).json["told"][0]["id"]

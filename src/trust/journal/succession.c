@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Computes the current administrators and trustees from the passed motions, handovers and
- * revocations. tests/journal/test_offices.c tests this in random scenarios with keepers that hide
- * entries, stolen homes, and copies of homes that are used years later.
+ * revocations. tests/journal/test_succession.c tests this in random scenarios with keepers that
+ * hide entries, stolen homes, and copies of homes that are used years later.
  */
 #include "journal/succession.h"
 

@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Hunts for a wrong verdict of a guided offload. Each seed gives a desk with keepers that share
+ * devices, a careless user, and disks that fail or lose data. Whenever the offload
+ * says "safe", the power is cut, the card and the kit are gone, and as many devices are lost
+ * as the verdict allows: every byte must still be restored.
+ *
+ *     FIRST=101 RUNS=5000 test_api_in_unplug_hunt     other seeds, and more of them
+ */
+#include "api/guided_offload_fixture.h"
+#include "sample.h"
+
+#define RUNS  sample_size(100, 8)
+#define LIVES 4u
+
+static uint64_t seed, drawn, trouble_at;
+static unsigned life;
+static uint32_t damaged; /* keepers that a fault has changed */
+
+static unsigned draw(unsigned below)
+{
+    return (unsigned)(fault_mix(seed * UINT64_C(0x2545f4914f6cdd1d) + ++drawn) % below);
+}
+
+static int trouble(struct machine *m, struct disk *, enum fault_call)
+{
+    if (m->calls != trouble_at)
+        return 0;
+    struct disk *d = &m->disks[draw(CARD + 1)];
+    switch (draw(5)) {
+    case 0: m->dead = true; break;
+    case 1: d->full = true; break;
+    case 2: d->torn = true; break;
+    case 3: d->away = true; break;
+    default: return EIO;
+    }
+    return 0;
+}
+
+/* Only while a disk is out for its step: no verdict can know of damage after the read-back. */
+static void returning(unsigned disk)
+{
+    struct disk *d = &desk.m.disks[disk];
+
+    if (desk.m.dead || desk.asked_for[SL_UNPLUG_RETURN_CARD] > (disk == CARD ? 1u : 0u) ||
+        draw(6 + 10 * life) > 0)
+        return;
+    damaged |= 1u << disk;
+    if (disk == CARD) {
+        desk_flip(&d->nodes[disk_look(d, 0, "CLIP/a.bin")], draw(70000));
+        return;
+    }
+    struct disk_node *n = desk_object(disk, SL_FULL_BYTES);
+    bool open = false;
+    for (unsigned fd = 0; fd < MACHINE_FILES; fd++)
+        open |= desk.m.files[fd].disk == d;
+    if (n != NULL && draw(2) == 0)
+        desk_flip(n, draw(SL_FULL_BYTES));
+    else if (!open)
+        disk_copy(d, &desk.founded[disk]);
+    desk_system(true);
+}
+
+static void begin_life(void)
+{
+    desk_plug_all();
+    for (unsigned i = 0; i <= CARD; i++)
+        desk.m.disks[i].full = desk.m.disks[i].torn = false;
+    desk.user.pretends = draw(4 + life) == 0 ? 1u << (SL_UNPLUG_PULL_CARD + draw(5)) : 0;
+    desk.user.refuses = draw(4 + life) == 0 ? 1u << draw(STEPS) : 0;
+    desk.user.stays_out = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
+    desk.user.stops_at = draw(8) == 0 ? 1 + draw(14) : 0;
+    desk.m.trouble = trouble;
+    trouble_at = draw(2 + life) == 0 ? 1 + draw(1500) : 0;
+    if (!desk.windows)
+        return;
+    machine_boot(&desk.m, draw(2) == 0);
+    windows.file_calls = 0;
+    windows.scanner_at = draw(3) == 0 ? 1 + draw(100) : 0;
+    if (life == 0 && draw(3) == 0) { /* SAFE-26: the guided offload continues a plain one */
+        CHECK(world_offload(&desk.w, &desk.m.os, "A001", &desk.v) != SL_OK);
+        machine_boot(&desk.m, true);
+    }
+}
+
+/* A verdict names each keeper that does not count. */
+static bool counts(unsigned keeper)
+{
+    char name[8];
+
+    (void)snprintf(name, sizeof name, "'k%u'", keeper + 1);
+    for (unsigned i = 0; i < desk.v.remark_count; i++)
+        if (strstr(desk.v.remarks[i], name) != NULL)
+            return false;
+    return true;
+}
+
+static void lose_device(unsigned device)
+{
+    for (unsigned i = 0; i < KEEPERS; i++)
+        desk.m.disks[i].away |= desk.user.device[i] == device;
+}
+
+static bool survives(void)
+{
+    windows.scanner_at = 0;
+    desk.m.trouble = NULL;
+    desk_plug_all();
+    machine_boot(&desk.m, true);
+    for (unsigned i = 0; i < KEEPERS; i++)
+        desk.m.disks[i].away = !counts(i);
+    desk.m.disks[HOME].away = true;
+    lose_device(desk.user.device[CARD]);
+    for (unsigned lost = 0, tries = 0; lost < desk.v.may_be_lost && tries < 100; tries++) {
+        const unsigned k = draw(KEEPERS);
+        lost += desk.m.disks[k].away ? 0 : 1;
+        if (!desk.m.disks[k].away)
+            lose_device(desk.user.device[k]);
+    }
+    for (unsigned roll = 1; roll <= life + (desk.windows ? 2 : 1);
+         roll++) { /* each fresh start is a roll */
+        char what[32];
+        (void)snprintf(what, sizeof what, roll == 1 ? "camera/A001" : "camera/A001~%u", roll);
+        if (desk_restores(what))
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if the offload said "safe". */
+static bool hunt_one(void)
+{
+    drawn = damaged = 0;
+    desk_reset();
+    desk.m.drawn = desk.m.now_ns = 0;
+    desk.m.seed = fault_mix(seed);
+    desk.user.returning = returning;
+    if (draw(2) == 0)
+        desk.user.device[draw(KEEPERS)] = draw(CARD + 1);
+    desk.user.built_in = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
+    for (life = 0; life < LIVES; life++) {
+        begin_life();
+        if (desk_offload("A001") == SL_OK && !desk.m.dead) {
+            CHECK(desk.v.may_be_lost > 0 && survives());
+            return true;
+        }
+        desk.m.trouble = NULL;
+        if (draw(2) == 0 && desk_check("A001", draw(2) == 0, draw(2) == 0) == SL_OK)
+            CHECK(desk.unplugged.card && desk.v.said_disks > 0);
+    }
+    return false;
+}
+
+static uint64_t from_environment(const char *name, uint64_t otherwise)
+{
+    const char *text = getenv(name);
+
+    return text != NULL ? strtoull(text, NULL, 10) : otherwise;
+}
+
+/* PAGE-1, PAGE-5, PAGE-6, PAGE-7, PAGE-11 */
+static void safe__is_never_said_wrongly(void)
+{
+    const uint64_t first = from_environment("FIRST", check_seed(1)),
+                   runs = from_environment("RUNS", RUNS);
+    uint64_t safe = 0, with_damage = 0;
+
+    for (seed = first; seed < first + runs && check_failures == 0; seed++) {
+        safe += hunt_one() ? 1 : 0;
+        with_damage += damaged != 0 ? 1 : 0;
+    }
+    printf("# last seed %ju; safe %ju; with damage %ju\n", (uintmax_t)seed - 1, (uintmax_t)safe,
+           (uintmax_t)with_damage);
+    CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
+}
+
+static void safe__is_never_said_wrongly_on_windows(void)
+{
+    desk.windows = true;
+    safe__is_never_said_wrongly();
+    CHECK_EQ(windows.self_blocked, 0);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = { CASE(desk_found), CASE(safe__is_never_said_wrongly),
+                                               CASE(safe__is_never_said_wrongly_on_windows) };
+    const int status = check_run(cases, sizeof cases / sizeof *cases);
+
+    desk_end();
+    return status;
+}

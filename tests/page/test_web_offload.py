@@ -1,0 +1,623 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The window of `safelight web` on set and on the first evening, in a real Chromium. Prints TAP.
+
+usage: test_web_offload.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import os
+import pathlib
+import re
+import signal
+import socket
+import subprocess
+import sys
+
+from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases, until
+from window import Window, axe_finds_nothing_on_any_screen
+from window import every_screen_fits_and_speaks_every_language
+
+GO = "[type=submit]"
+
+
+def two_cards_with_one_click_each(laptop: Laptop) -> None:
+    """The passphrase once. A verdict is not about the card that is put in next."""
+    laptop.found()
+    laptop.kit("lantern oboe quiver")
+    clips = [laptop.card("CARD", "A001"), laptop.card("CARD1", "B001")]
+    window = Window(laptop)
+    window.answer("passphrase", passphrase="lantern oboe")
+    window.reads("That passphrase is wrong.")
+    window.look("passphrase")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.reads("Put a card into the reader", "h1")
+    window.look("no-card")
+    laptop.plug("CARD")
+    laptop.plug("CARD1")
+    window.has(GO, 2)
+    window.look("two-cards")
+    window.watch()
+    window.click(GO)
+    window.reads("A001: safe to format", "h1")
+    assert not any("B001" in heading for heading in window.seen())
+    window.look("safe")
+    window.click(GO)
+    window.reads("B001: safe to format")
+    for clip, roll in zip(clips, laptop.say("maker", "ls")["entries"][1:]):
+        assert re.search(f"{roll['path'][-4:]}: safe to format.* {roll['number']}", window.text())
+        laptop.say("maker", "restore", roll["path"], roll["number"])
+        back = next(laptop.top.glob(f"{roll['number']}/**/{clip.name}"))
+        assert back.read_bytes() == clip.read_bytes()
+    laptop.pull("CARD")
+    laptop.pull("CARD1")
+    window.reads("Ready for the next card")
+    until(lambda: window.run("world.runs.every((one) => one.pulled)"))
+    assert window.count(".safe") == 2
+    laptop.card("CARD", "A002")
+    laptop.plug("CARD")
+    window.reads("Clips: 2")
+    window.reads("Anything shot since then is not")  # the list of cards may come a moment before
+    assert window.count(".safe") == 0
+    assert window.text().count("Only if the production team confirms") == 2
+    window.look("next-card")
+    assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
+    window.close()
+    assert window.verb.wait(PATIENCE) == 0
+    assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+
+
+def red_with_two_keepers_away(laptop: Laptop) -> None:
+    """Never green, until they are back."""
+    laptop.found()
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    for city in ("Berlin", "Lisbon"):
+        (laptop.top / city).rename(laptop.top / f"{city}-away")
+    window = Window(laptop)
+    window.watch()
+    window.click(GO)
+    window.reads("Not connected or unreachable: Berlin, Lisbon.")
+    window.reads("Not yet safe: 3 of 5 keepers have it, and 4 are needed.")
+    window.reads("Cards started here and not yet safe, because their backup is unfinished: 1.")
+    seen = window.seen()
+    assert "A001: red tape stays on" in seen
+    assert "green" not in seen and not any("safe to format" in one for one in seen), seen
+    window.look("not-yet")
+    for city in ("Berlin", "Lisbon"):
+        (laptop.top / f"{city}-away").rename(laptop.top / city)
+    window.click("send")
+    until(lambda: window.run("world.runs.length === 2 && world.answers.size === 2"))
+    until(lambda: window.count("[data-does=send]") == 0)
+    assert "green" not in window.seen()
+    window.click("again")
+    window.reads("A001: safe to format", "h1")
+
+
+def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
+    """Answers that no test can have a machine give: each has its own sentence."""
+    laptop.found()
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("A001: safe to format, if 5 disks are what you said", "h1")
+    assert window.filled() == {"amber"} and "take the tape off" not in window.text()
+    assert "this machine detects that 5 of these keepers share a disk" in window.text()
+    window.click("confirm")
+    window.shows("Then take the tape off", ".banner")
+    assert window.filled() == {"amber"} and "if 5 disks are what you said" in window.text("h1")
+    assert re.search("what you said.*confirmed by the production", window.text(".paper"))
+    window.click("unconfirm")
+    window.shows("Leave the tape on", ".banner")
+    window.run("window.real = [...world.answers][0]")
+
+    def answered(fields: str) -> str:
+        window.run(f"world.answers.set(real[0], {{ ...real[1], {fields} }}); draw()")
+        return window.text()
+    assert "A001: safe to format\n" in answered("said_disks: 0")
+    assert window.filled() == {"green"}
+    window.look("safe-alone")
+    for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'",
+                   "reason_kinds: ['new']"):
+        assert "safe to format" not in answered(fields) and window.count(".safe") == 0, fields
+    for kind, words in {"card-read": "Do not let the camera repair the card",
+                        "disk-full": "is full",
+                        "card-changed": "The card was changed or removed",
+                        "memory": "from the laptop's memory",
+                        "cannot-prove": "Read this number to the production",
+                        "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
+        assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
+                                 "reasons: ['as it was said']"), kind
+    assert "a new one" in answered("safe: false, exit: 7, reason_kinds: ['waits', 'new'], "
+                                   "reasons: ['it waits', 'a new one']")
+    window.look("other-reason")
+
+
+def the_last_click_is_in_view(laptop: Laptop) -> None:
+    """Three cards on small screens: green, red, a retry, and a swap on one mount point."""
+    laptop.found()
+    laptop.kit()
+    for name, reel in (("ONE", "A001"), ("TWO", "A002"), ("THREE", "A003"), ("FOUR", "A004")):
+        laptop.card(name, reel)
+    for name in ("ONE", "TWO", "THREE"):
+        laptop.plug(name)
+    window = Window(laptop)
+    window.size(1366, 768)
+    # All keepers here are on one disk, so no real verdict is unconditional.
+    window.run("world.answers.set = (run, answer) => "
+               "Map.prototype.set.call(world.answers, run, { ...answer, said_disks: 0 })")
+
+    def bring(roll: str) -> None:
+        window.click(f"#cards form:has([value={roll}]) {GO}")
+
+    def move_keepers(old: str, new: str) -> None:
+        for city in ("Berlin", "Lisbon"):
+            (laptop.top / (city + old)).rename(laptop.top / (city + new))
+    bring("A001")
+    window.shows("A001: safe to format", ".order")
+    assert window.filled() == {"green"}
+    move_keepers("", "-away")
+    bring("A002")
+    window.shows("Not yet safe", ".tape")
+    window.shows("A002: red tape stays on", ".order")
+    window.shows("is the disk plugged in?", "#warnings li")
+    assert not window.filled()
+    window.size(800, 480)
+    window.speak("fa")
+    bring("A003")
+    window.has("[data-does=again]", 2)
+    window.shows("A003", ".order")
+    move_keepers("-away", "")
+    window.size(390, 600)
+    window.click("#run-%d [data-does=again]" % window.run("world.runs[1].run"))
+    window.shows("A002", ".safe")
+    window.shows("A003", "#red-cards")
+    assert not window.filled()
+    window.speak("en")
+    laptop.plug("THREE", "FOUR")  # the server never sees this folder without a card
+    bring("A004")
+    window.shows("A004: safe to format", ".order")
+    window.shows("A003: red tape stays on", "#red-cards")
+    assert not window.filled()
+    second = Window(laptop)
+    second.size(1366, 768)
+    second.shows("A004: safe to format", ".order")
+    second.shows("A003: red tape stays on", "#red-cards")
+
+
+def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
+    """It is read-only; and then another one is plugged in but not mounted."""
+    disks = [laptop.plug(name) for name in ("RED", "BLUE")]
+    laptop.found("maker", "--keeper", f"red={disks[0]},device=1",
+                 "--keeper", f"blue={disks[1]},device=2")
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    for disk in disks:
+        subprocess.run(["mount", "-o", "remount,bind,ro", disk], check=True)
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("Cannot store footage: red, blue.", ".box")
+    assert "write-protect" in window.text(".box") and "reach" not in window.text()
+    window.reads("Read-only file system", "#warnings")
+    window.click("warnings-read")
+    assert window.count("#warnings") == 0 and "Read-only file system" in window.text(".box")
+    for name in ("RED", "BLUE"):
+        laptop.pull(name)
+    laptop.attach("RED", *NTFS)
+    window.reads("is plugged in, but not mounted. It is NTFS")
+    window.click("again")
+    window.reads("Cannot be opened: red, blue.", ".box")
+    assert "chkdsk" in window.text(".box") and "reach" not in window.text()
+
+
+def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
+    """As on a live system, whose spool is in memory too."""
+    laptop.mount("-t", "tmpfs", "none", str(laptop.person))
+    laptop.found("")
+    (laptop.top / "Oslo").rename(laptop.top / "away")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    laptop.plug("STICK")
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("The only key is in memory", ".box")
+    assert window.text("h1") == "A001: red tape stays on"
+    window.reads("Before you switch off", "#warnings")
+    window.click("copy-key")
+    choose_passphrase(window, "film-passphrase")
+    window.click("disk-STICK")
+    window.reads("A001: safe to format", "h1")
+    assert (laptop.top / "STICK/safelight").is_dir()
+
+
+def a_keeper_sleeps(laptop: Laptop) -> None:
+    """Red, until it wakes."""
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        address = f"127.0.0.1:{free.getsockname()[1]}"
+    keeper = laptop.start("keep", "--root", "far", "--listen", address)
+    assert keeper.stderr is not None and "keeper server running" in keeper.stderr.readline()
+    invite = laptop.start("--quiet", "keep", "invite", "--root", "far", "--address", address)
+    (laptop.top / "far.access").write_text(invite.communicate()[0])
+    laptop.found("maker", "--keeper", "Tromso=@far.access,device=far")
+    laptop.kit()
+    laptop.card("CARD", "A001", 3_000_000)
+    laptop.plug("CARD")
+    (laptop.top / "Oslo").rename(laptop.top / "away")  # so that the one who sleeps is needed
+    window = Window(laptop)
+    window.has(GO)
+    keeper.send_signal(signal.SIGSTOP)
+    window.watch()
+    window.click(GO)
+    until(lambda: "may be in sleep mode" in window.text() or window.count("[data-does=again]"))
+    window.look("asleep")
+    assert "green" not in window.seen()
+    keeper.send_signal(signal.SIGCONT)
+    window.has(".safe, [data-does=again]")
+    if window.count(".safe") == 0:  # it was given up meanwhile
+        window.click("again")
+    window.reads("A001: safe to format", "h1")
+
+
+def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
+    """The offload goes on, and two new windows find it."""
+    laptop.found()
+    laptop.kit("x")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    first = Window(laptop, *laptop.gate())
+    first.has(GO)
+    (laptop.top / "shut").touch()
+    first.click(GO)
+    first.reads("Do not touch the card or the laptop.")
+    first.reads("It may be in sleep mode.")
+    first.close()
+    until(lambda: not list(laptop.place.glob("window-*")))
+    windows = [Window(laptop), Window(laptop, *laptop.gate())]
+    for window in windows:
+        window.reads("A001: red tape stays on", "h1")
+    (laptop.top / "shut").unlink()
+    windows[1].reads("Another window is open.")
+    assert windows[1].count(GO) == 0
+    for window in windows:
+        window.reads("A001: safe to format", "h1")
+        window.close()
+    assert first.verb.wait(PATIENCE) == 0
+
+
+def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
+    """And the laptop is left alone, and the program ends beneath its window."""
+    laptop.found()
+    laptop.kit("x")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop, *laptop.gate())
+    window.has(GO)
+    window.run("document.querySelector('.roll input').value = 'A/1'")
+    window.click(GO)
+    window.reads("Type a short name")
+    window.run("document.querySelector('.roll input').value = 'A 1'")
+    (laptop.top / "shut").touch()
+    window.watch()
+    window.click(GO)
+    window.click("stop")
+    until(lambda: window.run("world.runs[0].stopped"))
+    (laptop.top / "shut").unlink()
+    window.reads("You have stopped it.")
+    (laptop.top / "shut").touch()
+    window.click("again")
+    window.has("[data-does=stop]")
+    laptop.pull("CARD")
+    (laptop.top / "shut").unlink()
+    window.reads("The card was pulled out too early.")
+    assert "green" not in window.seen() and window.text("h1") == "A-1: red tape stays on"
+    window.look("pulled")
+    laptop.plug("CARD")
+    window.click(GO)
+    window.reads("A-1: safe to format", "h1")
+    second = Window(laptop, *laptop.gate())
+    window.run("setTimeout(() => location.reload())")
+    until(lambda: "only once" in window.text() if settled(window) else False)
+    window.verb.terminate()
+    second.reads("Safelight has stopped running.")
+    second.look("ended")
+
+
+def settled(window: Window) -> bool:
+    """Whether a page that was loaded anew is there."""
+    try:
+        return bool(window.run("typeof world === 'object' && world.ended"))
+    except RuntimeError:
+        return False
+
+
+def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
+    """Nothing of the card stays on the screen, and the passphrase is asked for again."""
+    laptop.found()
+    laptop.kit("lantern oboe quiver")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop, "--alone", "10")
+    window.run("window.hand = setInterval(() => world.touched = true, 100)")
+    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-alone")) == 2:
+        window.click("on")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.click("#at-set " + GO)
+    window.reads("A001: safe to format", "h1")
+    window.run("clearInterval(hand)")
+    window.reads("Locked after a period without activity")
+    assert "A001" not in window.run("document.title + part('screen').textContent")
+    assert window.run("held.size === 0 && !writing.key && world.answers.size === 0")
+    window.look("alone")
+    window.run("window.hand = setInterval(() => world.touched = true, 100)")
+    window.click("on")
+    window.has("#at-passphrase")
+    assert "A001" not in window.text()
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.reads("A001: safe to format", "h1")
+
+
+def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
+    """Only the server on Windows asks for one; tests/windows/test_window.py has every step."""
+    laptop.found()
+    laptop.kit("lantern oboe quiver")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop, "--alone", "10")
+    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} });
+        window.present = true; setInterval(() => world.touched = present, 100)""")
+    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-alone")) == 2:
+        window.click("on")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.click("#at-set " + GO)
+    for step in ("source", "one-drive", "begin"):
+        window.click(f"#at-step-{step} [data-does=yes]")
+    window.has("#at-step-pull-card")
+    window.run("present = false")
+    window.reads("Locked after a period without activity")
+    assert "A001" not in window.text()
+    window.run("present = true")
+    window.click("on")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.has("#at-set")
+    window.click("#at-step-pull-card [data-does=give-up]")
+    window.reads("The card was copied, but the copy is not proved.")
+    assert not window.filled()
+
+
+def names_from_a_card_are_text(laptop: Laptop) -> None:
+    """Also where they are no UTF-8. A kit on a card is not taken; one that was clicked on is."""
+    laptop.found()
+    kit = laptop.kit().rename(laptop.top / "<b>.kit")
+    laptop.card("CARD", "A001")
+    (laptop.top / "CARD/stranger.kit").write_bytes(kit.read_bytes())
+    laptop.plug("<img src=x onerror=alert(1)>\u202e" + os.fsdecode(b"\xff"), "CARD")
+    window = Window(laptop)
+    window.reads("This laptop has no kit yet", "h1")
+    window.look("no-kit")
+    window = Window(laptop, kit.name)
+    window.click(GO)
+    window.reads("A001: safe to format", "h1")
+    assert "<img src=x onerror=alert(1)>\\u{202e}\ufffd" in window.text()
+    assert "Encrypted for: <b>.kit" in window.text() and window.count("main img") == 0
+    assert "TrustedHTML" in window.run(
+        "try { document.body.innerHTML = '<i>'; } catch (refused) { String(refused); }")
+
+
+def of_two_kits_and_two_lockers_one_is_chosen(laptop: Laptop) -> None:
+    """The other kit is none; and the card is one that no known camera wrote."""
+    laptop.found("maker", "--locker", "sound")
+    laptop.plug("STICK")
+    laptop.say("maker", "kit", "camera", "sound", "--out", "STICK/b.kit", "--new-no-passphrase")
+    laptop.home.mkdir(parents=True, mode=0o700)
+    (laptop.home / "a.kit").write_text("Dear Mina")
+    laptop.plug("ODD")
+    (laptop.top / "ODD/take.raw").write_text("a take")
+    window = Window(laptop)
+    window.has("#at-which-key")
+    window.look("which-key")
+    window.click("key-0")
+    window.reads("a.kit cannot be unlocked", "h1")
+    window.look("trouble")
+    for does in ("again", "key-1", "#at-set summary", "card-ODD"):
+        window.click(does)
+    window.has("#at-set select")
+    window.look("lockers")
+    window.run("document.querySelector('#at-set select').value = 'sound'")
+    window.write(".roll input", "S001")
+    window.click(GO)
+    window.reads("S001: safe to format", "h1")
+    assert laptop.say("maker", "ls", "sound/S001")["entries"]
+
+
+def a_revoked_key_is_told(laptop: Laptop) -> None:
+    """To a laptop that can read so. A kit cannot: its roll is marked where the film is seen."""
+    laptop.found()
+    laptop.say("", "person", "new", "--name", "Mina", "--out", "mina.card", "--no-passphrase")
+    laptop.say("maker", "invite", "mina.card")
+    laptop.say("", "person", "accept", "mina.invite")
+    laptop.say("maker", "person", "revoke", "mina")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop)
+    window.watch()
+    window.click(GO)
+    window.reads("The production team has revoked this laptop's key.")
+    assert "green" not in window.seen()
+
+
+def choose_passphrase(window: Window, screen: str) -> str:
+    """The one that was drawn."""
+    window.has(f"#at-{screen}")
+    drawn = window.text(".paper")
+    window.answer(screen, first=drawn, twice=drawn)
+    return drawn
+
+
+def the_first_card(laptop: Laptop, window: Window, passphrase: str, *homes: str) -> None:
+    """It is safe, and each of these homes gives it back; the laptop has a kit and no more."""
+    clip = laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window.click("on")
+    window.click("#at-set " + GO)
+    window.reads("A001: safe to format", "h1")
+    (laptop.top / "words").write_text(passphrase)
+    for home in homes:
+        laptop.say(f"{home}/safelight", "restore", "camera/A001", f"back-{home}",
+                   "--passphrase-file=words")
+        back = next(laptop.top.glob(f"back-{home}/**/{clip.name}"))
+        assert back.read_bytes() == clip.read_bytes()
+    assert (laptop.home / "film.kit").exists() and not list(laptop.home.glob("productions/*"))
+
+
+def three_empty_disks_become_a_production(laptop: Laptop) -> None:
+    """With no stick at hand the second key is on paper."""
+    laptop.plug("RED")
+    laptop.plug("BLUE")
+    window = Window(laptop)
+    for does in ("found", "alone", "disks"):
+        window.click(does)
+    window.reads("Plug in one more disk.")
+    laptop.plug("OLD")
+    window.reads("just plugged in")
+    window.look("disks")
+    window.click("on")
+    window.has("#at-stick")
+    window.look("stick")
+    window.click("disk-OLD")
+    window.answer("names", keeper_0="red", keeper_1="red")
+    window.reads("Give each disk a different name.")
+    window.look("names")
+    window.answer("names", keeper_0="red one", keeper_1="blue")
+    window.has("#at-name")
+    window.look("name")
+    window.answer("name")
+    window.answer("film-passphrase", first="password123", twice="password123")
+    window.reads("too easy to guess")
+    window.look("film-passphrase")
+    film = choose_passphrase(window, "film-passphrase")
+    window.answer("laptop-passphrase", first=film, twice=film)
+    window.reads("Choose another one.")
+    window.look("laptop-passphrase")
+    choose_passphrase(window, "laptop-passphrase")
+    window.has("#at-last-yes")
+    window.look("last-yes")
+    assert not [one for name in ("RED", "BLUE", "OLD") for one in os.listdir(laptop.top / name)]
+    window.click("yes")
+    window.has("#at-copy")
+    assert "Plug in a second USB stick" in window.text("h1") and window.count(".disk") == 0
+    window.look("copy")
+    window.click("paper")
+    window.has("#at-words")
+    window.look("words")
+    words = window.text(".paper").split()
+    for paper in (words[::-1], words):
+        window.click("#at-words [data-does=on]")
+        window.has("#at-test-words")
+        if paper is words:
+            window.look("test-words")
+        window.answer("test-words", paper="\n".join(paper))
+    window.has("#at-founded")
+    window.look("founded")
+    the_first_card(laptop, window, film, "OLD")
+
+
+def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
+    """It warns of NTFS and goes on with it, and shows what `init` warns of."""
+    laptop.attach("FUSED", "mkfs.exfat")
+    fused = laptop.plug_through("mount.exfat-fuse", "FUSED")
+    if laptop.start("cards", "--test", fused).wait() == 0:
+        raise Skip("this version of exfat-fuse stores footage")
+    laptop.attach("WIN", *NTFS)
+    laptop.plug("OLD")
+    laptop.plug("RED")
+    window = Window(laptop)
+    for does in ("found", "alone", "disks"):
+        window.click(does)
+    window.reads("is plugged in, but not mounted. It is NTFS")
+    window.reads("FUSED — The disk is mounted by exfat-fuse")
+
+    def to_the_last_yes(*names: str) -> None:
+        window.answer("names", **{f"keeper_{i}": name for i, name in enumerate(names)})
+        window.answer("name")
+        choose_passphrase(window, "film-passphrase")
+        choose_passphrase(window, "laptop-passphrase")
+        window.has("#at-last-yes")
+    window.click("on")
+    window.click("disk-OLD")
+    to_the_last_yes("fused", "red")
+    window.click("yes")
+    window.reads("Cannot store footage: FUSED.", "h1")
+    assert "remove the package exfat-fuse" in window.text(".box .big")
+    assert not any(os.listdir(f"/media/mina/{name}") for name in ("FUSED", "OLD", "RED"))
+    laptop.pull("FUSED")
+    laptop.plug_through("ntfs-3g", "WIN")
+    window.click("again")
+    window.reads("WIN — NTFS can stay broken")
+    window.click("on")
+    window.click("disk-OLD")
+    to_the_last_yes("red", "win")
+    assert "Use a disk formatted as exFAT" in window.text()
+    window.click("yes")
+    window.has("#at-copy")
+    window.reads("keeper 'win': the disk is formatted as NTFS", "#warnings")
+
+
+def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
+    """Three keepers; the stick for the copy comes when the window was closed."""
+    for name in ("RED", "BLUE", "GREY", "OLD"):
+        laptop.plug(name)
+    window = Window(laptop)
+    for does in ("found", "alone", "disks", "on", "disk-RED", "back", "disk-OLD"):
+        window.click(does)
+    window.has("#at-second")
+    window.look("second")
+    window.click("later")
+    window.has("#at-keepers")
+    window.look("keepers")
+    window.click("on")
+    window.answer("names", keeper_0="red", keeper_1="blue", keeper_2="grey")
+    window.has("#at-lost")
+    assert window.count(".main[data-does=lost-2]") == 1
+    window.look("lost")
+    window.click("lost-1")
+    window.answer("name")
+    film = choose_passphrase(window, "film-passphrase")
+    choose_passphrase(window, "laptop-passphrase")
+    window.click("yes")
+    window.has("#at-copy")
+    window.close()
+    window.verb.wait(PATIENCE)
+    window = Window(laptop)
+    window.click("carry-on-0")
+    window.answer("passphrase", passphrase=film)
+    window.has("#at-copy")
+    laptop.plug("STICK")
+    window.click("disk-STICK")
+    choose_passphrase(window, "laptop-passphrase")
+    window.has("#at-founded")
+    the_first_card(laptop, window, film, "OLD", "STICK")
+    assert len(list(pathlib.Path(laptop.top, "GREY").iterdir())) == 1
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("window", [
+        two_cards_with_one_click_each, red_with_two_keepers_away,
+        green_only_where_this_run_said_safe, the_last_click_is_in_view,
+        a_disk_that_stores_nothing_is_not_out_of_reach, a_key_in_memory_is_copied_first,
+        a_keeper_sleeps,
+        the_window_is_closed_in_the_middle_of_a_card,
+        a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
+        a_guided_offload_survives_the_lock,
+        names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
+        a_revoked_key_is_told, three_empty_disks_become_a_production,
+        setup_refuses_a_disk_that_stores_nothing,
+        the_first_evening_goes_on_after_a_break, every_screen_fits_and_speaks_every_language,
+        axe_finds_nothing_on_any_screen
+    ], short=[
+        two_cards_with_one_click_each, red_with_two_keepers_away,
+        green_only_where_this_run_said_safe, three_empty_disks_become_a_production,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

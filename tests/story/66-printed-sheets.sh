@@ -1,0 +1,164 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: the two sheets that people print, docs/supporters/trustee.md and
+# docs/crew/camera-assistant.md, hold word for word. Every command on them is typed at a terminal as
+# it stands there, by somebody who has nothing but the sheet, and what the sheet says comes of it.
+# None of them is left out.
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/printed_sheet.sh"
+cheap_scrypt
+command -v python3 >/dev/null || no_story "no python3 here"
+
+mkdir ana set
+
+# --- a trustee, the third of three
+reads ana supporters/trustee.md
+that "the_sheet__has_commands" test "$(wc -l <.commands)" -ge 10
+page() { # a program that was built after page/build has it
+    left=0
+    types "trustee page --out safelight.html" || left=$?
+    case $left in
+    0) hears "$(sha256sum ana/safelight.html | cut -c-4)" ;;
+    3) hears "built without the page for trustees" && test ! -e ana/safelight.html ;;
+    *) return 1 ;;
+    esac
+}
+that "the_page_for_trustees__is_written_or_was_not_built" page
+echo password1 >ana.words
+that "a_card__is_made" types "trustee new --name Ana --out ana.card"
+six_words() { is "$(wc -w <ana.words)" 6; }
+that "  with_the_six_words_that_were_offered" six_words
+others() { cast bo cy && cp ana/ana.card cards && founding film 2 bo cy ana && accept bo cy; }
+that "the_maker__founds_with_three_trustees" others
+mv cards/ana.invite ana && mv keepers away
+that "accept__has_reached_nobody_yet" ends 6 "trustee accept ana.invite"
+that "  after_it_showed_six_words" hears "verification code (invitation):"
+that "  and_says_so" hears "has not been delivered yet"
+words=$(sed -n 's/^ *verification code (inviter): *//p' .heard | head -n 1)
+mv away keepers
+that "send__brings_it" types "send"
+that "  to_the_maker" says "ana              has accepted" as maker status
+that "the_maker__finds_their_own_words" types "person list" "safelight" \
+    "safelight --home ../homes/maker"
+that "  and_reads_the_same" hears "verification code (administrator): ${words:?}"
+that "accept__says_that_it_stands_in_the_journal" types "trustee accept ana.invite"
+that "  in_these_words" hears "acknowledgement is recorded in the journal"
+no_passphrase() { # from here on
+    "$SAFELIGHT" --home ana/.local/share/safelight passphrase change \
+        --passphrase-file ana.words --new-no-passphrase
+}
+that "the_passphrase__may_go" no_passphrase
+that "accept__writes_a_text" types "trustee accept ana.invite --out ack.txt"
+that "  which_the_maker_takes" says "has accepted" as maker acks ana/ack.txt
+that "verify__says_that_the_share_is_right" types "trustee verify"
+that "  it_is" hears "is valid"
+
+as maker invite cards/ed.card >/dev/null 2>&1
+that "the_editor__is_there" as ed person accept cards/ed.invite
+as ed open camera --reason "the cut" >/dev/null 2>&1
+that "requests__shows_who_asks_and_why" types "requests"
+that "  for_what" hears "'ed' asks to unlock locker 'camera' reason: the cut"
+id=$(sed -n 's/^request //p' .heard)
+that "approve__says_yes" types "approve ID" ID "$id"
+as ed open sound --reason "the mix" >/dev/null 2>&1
+that "requests__shows_the_next_one" types "requests"
+id=$(sed -n 's/^request //p' .heard | grep -v "$id")
+that "refuse__says_no" types "refuse ID" ID "$id"
+that "  to_that_one" hears "you refused request $id, locker 'sound'"
+that "the_editor__has_one_yes" fails 6 "1 of the 2" as ed open camera
+that "the_editor__has_one_no" fails 6 "1 refused" as ed open sound
+
+echo 'We show the film.' >letter.txt
+that "the_makers__have_a_voice" as maker voice --out voice
+that "the_maker__asks_for_a_signature" as maker say letter.txt
+cp letter.txt ana
+that "requests__shows_the_text_whole" types "requests"
+that "  all_of_it" hears "We show the film."
+that "approve__signs_it_by_hand" types "approve --in letter.txt --out letter.3.sig"
+cp ana/letter.3.sig .
+that "  and_the_signature_counts" fails 6 "1 of the 2" as maker say letter.txt
+
+# --- a film goes out
+mkdir night && echo 'the film' >night/night.mp4
+as maker release make night --film Night --cut final >/dev/null 2>&1
+that "requests__shows_the_list_of_a_films_files" types "requests"
+that "  with_each_of_them" hears "night.mp4"
+id=$(sha256sum night/RELEASE.txt | cut -c-12)
+cp -r night ana # the copy that she has watched
+that "approve__signs_the_list" types "approve ID --watched DIR" ID "$id" DIR night
+that "  of_that_film" hears "are exactly those of the film in 'night'"
+rm -r ana/night
+that "another__signs_it" as bo approve "$id" --yes
+that "the_film__can_go_out" says "is ready to send" as maker release make night
+cp -r night ana
+that "release_check__of_a_copy" ends 7 "release check DIR" DIR night # for want of a voice
+that "  says_that_it_is_whole" hears "Intact"
+that "release_object__stands_against_taking_it_back" types "release object DIR" DIR night
+that "  in_two_files" test -s ana/night/OBJECTION.txt -a -s ana/night/OBJECTION.3.sig
+
+# --- by hand
+as ed open sound --again --reason "by mail" --out ana/req.txt >/dev/null 2>&1
+that "approve__answers_by_hand" types "approve --in req.txt --out ans.txt"
+that "  and_the_answer_counts" fails 6 "1 of the 2" as ed open sound --in ana/ans.txt
+that "refuse__answers_the_same_way" types "refuse" 'refuse$' "refuse --in req.txt --out no.txt"
+that "  with_a_file" test -s ana/no.txt
+that "the_maker__has_a_copy_abroad" types "home abroad" "safelight home abroad" \
+    "safelight --home ../homes/maker home abroad --out ../homes/abroad --new-no-passphrase"
+
+# --- by mail
+id=$(as ed --json open sound --again --reason "by journal file" 2>/dev/null |
+    sed -n 's/.*"request": *"\([0-9a-f]*\)".*/\1/p')
+by_ed() { types "$1" safelight "safelight --home ../homes/ed"; }
+that "a_member__makes_a_journal_file" by_ed "mail make --out journal.age"
+mv keepers keepers.away
+that "  which_the_trustee_opens" types "mail open journal.age"
+that "  and_answers" ends 6 "refuse ID" ID "$id"
+that "  in_a_reply_file" types "mail reply --out reply.age"
+mv keepers.away keepers
+that "  which_the_member_carries_in" by_ed "mail carry reply.age"
+# A browser writes that key file, and tests/page/test_trustee.py types this with it.
+echo "safelight trustee accept KEY.txt" >>.typed
+that "the_sheet__has_no_other_command" left_out
+
+# --- the camera assistant, with the kit and its passphrase
+reads set crew/camera-assistant.md
+echo 'tape on until it says so' >set.words
+that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
+    --new-passphrase-file set.words
+small_card card
+line="offload /media/card --kit cam.kit --to camera --roll A001"
+orders() { # LINE: the last one, which stands on the sheet, where there are 3 disks
+    grep -qF "| \`$(echo "$1" | sed 's/ 5 disks/ 3 disks/')\` |" "$sheet" &&
+        is "$(tail -n 1 .heard)" "$1"
+}
+explains() { # LINE: the sheet has it, and so has the laptop
+    grep -qF "| \`$1\` |" "$sheet" && hears "$1"
+}
+mv keepers away
+that "offload__without_a_network" ends 7 "$line" /media/card "$work/card"
+that "  leaves_the_tape_on" orders "do not format: A001"
+that "  and_says_why" explains "copied to this machine, not yet safe"
+spoken=$(sed -n 's/^ *roll number.*: //p' .heard)
+mkdir keepers && mv away/1 away/2 keepers
+that "the_same_line__with_two_keepers" ends 7 "$line" /media/card "$work/card"
+that "  still_leaves_it_on" orders "do not format: A001"
+that "  for_another_reason" explains "verified at 2 of 5 keepers, not yet safe"
+mv away/* keepers
+that "send__brings_the_rest" types "send --kit cam.kit"
+that "the_same_line__once_more" types "$line" /media/card "$work/card"
+that "  takes_the_tape_off__where_the_disks_are_what_was_said" \
+    orders "safe to format: A001, if 5 disks are what you said"
+that "the_line_that_makes_small_copies__counts_as_well" \
+    types "$line --proxies" /media/card "$work/card"
+that "the_line_that_clears__says_what_it_cannot_clear" \
+    ends 5 "$line --clear" /media/card "$work/card"
+that "  a_folder_on_this_computer" hears "not overwritten"
+that "somebody_abroad__asks_by_the_number" types "check 148-149-523" 148-149-523 "$spoken" \
+    "safelight" "safelight --home ../homes/abroad"
+that "  and_hears_the_same" is "$(tail -n 1 .heard)" \
+    "safe to format: $spoken, if 5 disks are what you said"
+that "this_sheet__has_no_other_command" left_out
+
+the_end
