@@ -5,8 +5,8 @@
 usage: make.py SOURCES OUT-FOLDER [PO-FOLDER] [--only PAGE]... [--quick]
 
 SOURCES holds the libraries' sources, as page/build fetches them; nothing is fetched here. What is
-between two @ in a page's HTML is filled in; @VOICE.txt@ stays for `safelight voice`, @age1...@
-for `safelight record page`, and @LETTER.txt@ for `safelight letter make`.
+between two @ in a page's HTML is filled in; @VOICE.txt@ stays for `safelight signers`, @age1...@
+for `safelight testimony page`, and @LETTER.txt@ for `safelight letter make`.
 
 --quick builds app.html in seconds, for development: it then needs a recent Chromium.
 """

@@ -47,7 +47,7 @@ sl_rc sl_record_date(struct sl *, const struct sl_home_at *, struct sl_record_da
                      struct sl_err *err)
 {
     return refuse(
-        _("'record date' does not work on Windows: get the timestamps with Safelight on Linux"),
+        _("'testimony date' does not work on Windows: get the timestamps with Safelight on Linux"),
         err);
 }
 

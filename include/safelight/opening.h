@@ -22,7 +22,7 @@ struct sl_locker_line {
     enum sl_locker_state state;
     bool quorum;       /* its key is encrypted to the trustees */
     bool later;        /* it was created after setup */
-    bool untrusted;    /* `order settle` cancelled its entry; it can still be unlocked and read */
+    bool untrusted;    /* `motion settle` cancelled its entry; it can still be unlocked and read */
     bool writable;     /* this home can offload to it */
     bool waiting;      /* it becomes writable once enough keepers have its encrypted key */
     const char *first; /* for a replacement: the first locker of its chain; otherwise NULL */

@@ -96,7 +96,7 @@ async function* tarOf(text, more, progress) {
     yield new Uint8Array(2 * BLOCK);
 }
 
-/** Whom it is for: `safelight record page` wrote it into the page. */
+/** Whom it is for: `safelight testimony page` wrote it into the page. */
 function recipient() {
     return part("recipient").textContent || "";
 }

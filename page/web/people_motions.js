@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Motions for a new administrator or new trustees: shows one as `safelight order` does
-// (src/programs/cli/cmd_order.c), and offers this person's next step in it.
+// Motions for a new administrator or new trustees: shows one as `safelight motion` does
+// (src/programs/cli/cmd_motion.c), and offers this person's next step in it.
 "use strict";
 
 /* global _, back, big, button, codeCheck, dateOf, explainFailure, form, giveAnswer, heading,

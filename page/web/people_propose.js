@@ -12,7 +12,7 @@
 /* exported invitePerson, proposeAdministrator, proposeTrustees, takeOffice */
 
 const TRUSTEES_MAX = 16;
-const MOTION_QUORUM_MIN = 2; // `order trustees` refuses less
+const MOTION_QUORUM_MIN = 2; // `motion trustees` refuses less
 
 /**
  * A number, in the digits of any of the page's languages.

@@ -30,7 +30,7 @@ function needsTrustees(locker) {
  * @param {Told} locker
  * @param {Told} key
  * @param {string} reason empty: only collects the answers
- * @returns {Promise<Told>} the answer of `open`; with `blob` if no journal could be read
+ * @returns {Promise<Told>} the answer of `unlock`; with `blob` if no journal could be read
  */
 async function askTrustees(locker, key, reason) {
     const fields = { locker: pathOf(locker, "locker") };
@@ -46,7 +46,7 @@ async function askTrustees(locker, key, reason) {
 }
 
 /**
- * @param {Told} asking the answer of `open`
+ * @param {Told} asking the answer of `unlock`
  * @param {Told} key
  */
 async function saveRequest(asking, key) {
@@ -96,12 +96,12 @@ async function offerFirstRequest(key) {
         : explainFailure(() => say(_("The locker %s is locked"), locker.locker), asking));
 }
 
-/** @param {Told} asking the answer of `open` */
+/** @param {Told} asking the answer of `unlock` */
 function isRefused(asking) {
     return asking.trustees?.length - asking.no - asking.lied < asking.quorum;
 }
 
-/** @param {Told} asking the answer of `open` */
+/** @param {Told} asking the answer of `unlock` */
 function answersView(asking) {
     /** @type {Object<string, string>} */
     const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
@@ -114,7 +114,7 @@ function answersView(asking) {
 }
 
 /**
- * @param {Told} asking the answer of `open`
+ * @param {Told} asking the answer of `unlock`
  * @param {Told} key
  * @param {() => any} onSave
  */
@@ -175,7 +175,7 @@ async function showUnlocked(lockers, key, above = () => []) {
  * @param {Blob[]} files
  * @param {Told} locker
  * @param {Told} key
- * @returns {Promise<Told>} the last answer of `open`; `foreign` if any answer did not count
+ * @returns {Promise<Told>} the last answer of `unlock`; `foreign` if any answer did not count
  */
 async function addAnswers(files, locker, key) {
     let asking = /** @type {Told} */ ({});

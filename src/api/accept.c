@@ -108,7 +108,7 @@ static sl_rc open_file(struct accepting *a, struct sl_err *err)
               "  if you lost your key with another machine, restore it from your recovery phrase: "
               "safelight person restore\n"
               "  without the phrase your share is lost; the others can replace all trustees with: "
-              "safelight order trustees"),
+              "safelight motion trustees"),
             sl_show(a->job->invitation).text);
     else if (rc == SL_E_REFUSED)
         (void)sl_fail(

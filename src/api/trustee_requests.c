@@ -624,10 +624,11 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
     if (ret->line.expired && job->yes)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this request has expired, by this machine's clock\n"
-                         "  the requester can ask again: safelight open %s --again --reason TEXT"),
-                       ret->locker);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this request has expired, by this machine's clock\n"
+              "  the requester can ask again: safelight unlock %s --again --reason TEXT"),
+            ret->locker);
     if (ret->line.revoked && job->yes && !(job->vouch && job->in != NULL))
         return sl_fail(
             err, SL_E_REFUSED,

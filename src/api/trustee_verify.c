@@ -24,7 +24,7 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
         return sl_fail(
             err, SL_E_RETRY,
             _("the previous trustees have not handed over the key to the new trustees yet\n"
-              "  to see the motion that replaces them: safelight order"));
+              "  to see the motion that replaces them: safelight motion"));
     SL_TRY(sl_vault_quorum(open.vault, &q, err));
     sl_rc rc = sl_vault_share(&open, &share, err);
     if (rc == SL_OK)

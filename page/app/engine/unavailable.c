@@ -33,8 +33,8 @@ static const char *not_in_a_browser(void)
 UNAVAILABLE_COMMAND(app)
 UNAVAILABLE_COMMAND(keep)
 UNAVAILABLE_COMMAND(mount)
-UNAVAILABLE_COMMAND(record)
 UNAVAILABLE_COMMAND(rehearse)
+UNAVAILABLE_COMMAND(testimony)
 UNAVAILABLE_COMMAND(web)
 
 /* ---- keepers on servers: they count as away ---- */

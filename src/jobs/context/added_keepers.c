@@ -359,9 +359,9 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
         sl_tell(
             sl, SL_SAY_WARNING,
             N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
-               "the trustees can replace the administrator: safelight order maker CONTACT",
+               "the trustees can replace the administrator: safelight motion maker CONTACT",
                "in total, %zu added keepers are not used; if the administrator's key was "
-               "stolen, the trustees can replace the administrator: safelight order maker CONTACT",
+               "stolen, the trustees can replace the administrator: safelight motion maker CONTACT",
                c.left_out),
             c.left_out);
     qsort(c.at, c.count, sizeof(void *), by_place);

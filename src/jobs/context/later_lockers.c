@@ -134,7 +134,7 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     if (left_out != NULL)
         sl_tell(sl, SL_SAY_WARNING,
                 _("too many lockers were granted to you, so some stay locked, such as '%s'\n"
-                  "  to use one of them: safelight open LOCKER"),
+                  "  to use one of them: safelight unlock LOCKER"),
                 left_out);
     return SL_OK;
 }

@@ -207,7 +207,7 @@ sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err)
           "  use their key folder, or a copy that they made with: safelight home abroad\n"
           "  if both are lost, kits can still write, and the trustees can unlock lockers for "
           "invited\n"
-          "  people (safelight open) or appoint a new administrator: safelight order maker "
+          "  people (safelight unlock) or appoint a new administrator: safelight motion maker "
           "CONTACT"));
 }
 

@@ -32,7 +32,7 @@ sl_rc sl_vault_locked(const struct sl_vault *v, const char *alias, struct sl_err
                        alias);
     return sl_fail(err, SL_E_REFUSED,
                    _("locker '%s' is locked on this machine\n"
-                     "  ask the trustees to unlock it: safelight open %s --reason TEXT"),
+                     "  ask the trustees to unlock it: safelight unlock %s --reason TEXT"),
                    alias, sl_typed(alias).text);
 }
 

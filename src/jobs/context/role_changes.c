@@ -29,11 +29,11 @@ static void become_maker(struct sl *sl, struct sl_vault_open *o)
                 why.text);
         return;
     }
-    sl_tell(
-        sl, SL_SAY_INFO,
-        _("the trustees have made you the administrator of '%s'\n"
-          "  decide which of the previous administrator's changes to keep: safelight order settle"),
-        o->vault->alias);
+    sl_tell(sl, SL_SAY_INFO,
+            _("the trustees have made you the administrator of '%s'\n"
+              "  decide which of the previous administrator's changes to keep: safelight motion "
+              "settle"),
+            o->vault->alias);
 }
 
 /* ---- other trustees ---- */

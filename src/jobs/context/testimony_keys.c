@@ -137,11 +137,11 @@ static sl_rc find_named(const struct sl_text_ids *all, const char *name, struct 
     if (count > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("%zu testimonies are called '%s'\n"
-                         "  for their authors and full names, see: safelight record list"),
+                         "  for their authors and full names, see: safelight testimony list"),
                        count, name);
     return sl_fail(err, SL_E_MISSING,
                    _("the trustees have no testimony called '%s' to unlock\n"
-                     "  see: safelight record list"),
+                     "  see: safelight testimony list"),
                    sl_show(name).text);
 }
 

@@ -67,9 +67,10 @@ static sl_rc check_withdrawal(const struct sl_journal *j, const struct sl_journa
                        _("there is nothing to decide: this entry is not a withdrawal of consent by "
                          "a revoked or unknown key"));
     if (sl_decision_on(j, e, hash) == SL_ACCEPTED)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this withdrawal of consent is already accepted\n"
-                         "  if the witness consents again, record that: safelight record sort ID"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this withdrawal of consent is already accepted\n"
+              "  if the witness consents again, record that: safelight testimony sort ID"));
     return SL_OK;
 }
 

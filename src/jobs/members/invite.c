@@ -234,7 +234,7 @@ static sl_rc find_grants(const struct sl_journal *j, const struct sl_invite *job
         if (v->locker_identities[places[i]] == NULL)
             return sl_fail(err, SL_E_REFUSED,
                            _("locker '%s' is locked on this machine, so it cannot be granted\n"
-                             "  ask the trustees first: safelight open %s --reason ..."),
+                             "  ask the trustees first: safelight unlock %s --reason ..."),
                            job->grants[i], sl_typed(job->grants[i]).text);
         for (size_t k = 0; k < i; k++)
             if (places[k] == places[i])

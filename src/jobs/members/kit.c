@@ -427,7 +427,7 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         return sl_fail(err, SL_E_REFUSED,
                        _("'%s' was appointed administrator, and only the trustees can replace an "
                          "administrator\n"
-                         "  see: safelight help order"),
+                         "  see: safelight help motion"),
                        alias);
     bool revoked = sl_journal_revoked(j, key);
     if (revoked && !again)

@@ -38,7 +38,7 @@ static sl_rc not_a_later_trustee(const struct sl_vault *v, const struct sl_journ
             sl_journal_called(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
             return sl_fail(err, SL_E_REFUSED,
                            _("'%s' is a trustee, and only the trustees can replace one\n"
-                             "  see: safelight help order"),
+                             "  see: safelight help motion"),
                            v->heirs.trustees[i].alias);
     return SL_OK;
 }

@@ -351,7 +351,7 @@ void sl_words_warn_trustee(struct sl *sl)
         return;
     sl->share_told = true;
     sl_tell(sl, SL_SAY_WARNING,
-            _("if a vote makes or made you a trustee (order trustees), your share can be rebuilt "
+            _("if a vote makes or made you a trustee (motion trustees), your share can be rebuilt "
               "from your recovery phrase and any one keeper, even after you are replaced\n"
               "  guard the phrase like the share itself, and destroy it when you are replaced"));
 }

@@ -85,7 +85,7 @@ sl_rc sl_seized_check_role(const struct sl_seized_done *done, struct sl_err *err
             err, SL_E_REFUSED,
             _("'%s' is a trustee, and only the trustees can replace one\n"
               "  tell them now: the thief needs one approval fewer to unlock a locker\n"
-              "  to propose new trustees: safelight order trustees CONTACT... --quorum T"),
+              "  to propose new trustees: safelight motion trustees CONTACT... --quorum T"),
             sl_show(done->alias).text);
     if (done->role != SL_SEIZED_MAKER)
         return SL_OK;
@@ -97,8 +97,8 @@ sl_rc sl_seized_check_role(const struct sl_seized_done *done, struct sl_err *err
                        sl_show(done->alias).text);
     return sl_fail(err, SL_E_REFUSED,
                    _("'%s' is an administrator, and only the trustees can replace one\n"
-                     "  any member proposes a new one: safelight order maker CONTACT\n"
-                     "  after the vote, the new one runs: safelight order settle\n"
+                     "  any member proposes a new one: safelight motion maker CONTACT\n"
+                     "  after the vote, the new one runs: safelight motion settle\n"
                      "  and then: safelight seized %s"),
                    sl_show(done->alias).text, sl_typed(done->alias).text);
 }

@@ -159,7 +159,7 @@ static sl_rc find_voice(struct sl *sl, struct sl_vault_open *o, struct sl_journa
               "genuine, so it trusts none\n"
               "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
               "another trustee, then import it:\n"
-              "  safelight voice --in VOICE.txt"));
+              "  safelight signers --in VOICE.txt"));
     return SL_OK;
 }
 

@@ -19,7 +19,7 @@ sl_rc sl_letter_take(struct sl *sl, const struct sl_say *job, struct sl_buf *let
 /* Works like sl_text_classify(), but also refuses a text that contains a request to unlock a
  * locker, because `approve --in` would treat it as that request. */
 sl_rc sl_text_may_sign(struct sl_view text, struct sl_text_class *class, struct sl_err *err);
-/* Does the same for `say` and `letter make`, which accept no release, withdrawal or signers
+/* Does the same for `sign` and `letter make`, which accept no release, withdrawal or signers
  * file. */
 sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err);
 

@@ -149,11 +149,11 @@ sl_rc sl_speaker_open(struct sl *sl, const struct sl_home_at *at, struct sl_spea
         return sl_fail(err, SL_E_REFUSED,
                        _("there are several signers files in the journal, and Safelight cannot "
                          "tell which is genuine: get the right one as a file, and import it: "
-                         "safelight voice --in VOICE.txt"));
+                         "safelight signers --in VOICE.txt"));
     return sl_fail(
         err, SL_E_REFUSED,
         _("the film-makers have no signers file yet, so nobody could verify this signature\n"
-          "  the administrator creates it once: safelight voice --out DIR"));
+          "  the administrator creates it once: safelight signers --out DIR"));
 }
 
 sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,

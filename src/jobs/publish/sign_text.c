@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The commands `say` and `voice`. With --mine they use the person's own signing key; otherwise they
- * act for the film-makers.
+ * The commands `sign` and `signers`. With --mine they use the person's own signing key; otherwise
+ * they act for the film-makers.
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signs texts for the film-makers, and exports their signers file: `say` and `voice` without
+ * Signs texts for the film-makers, and exports their signers file: `sign` and `signers` without
  * --mine.
  */
 #pragma once

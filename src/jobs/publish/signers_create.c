@@ -173,7 +173,7 @@ static sl_rc run(struct sl_speaker *s, const struct sl_voice_get *job, struct sl
         rc = sl_fail(err, SL_E_REFUSED,
                      _("there are several signers files in the journal, and Safelight cannot tell "
                        "which is genuine: get the right one as a file, and import it: safelight "
-                       "voice --in VOICE.txt"));
+                       "signers --in VOICE.txt"));
     else if (m->voice.count == 0)
         rc = make(s->sl, &s->open, s->journal, job, m, ret, err);
     ret->need = m->voice.need;

@@ -292,7 +292,7 @@ static sl_rc judge_voice(const struct sl_vault_open *o, struct asked *a, struct 
     return sl_fail(
         err, SL_E_USAGE,
         _("this key folder does not have the signers file, which it needs in order to sign\n"
-          "  import it: safelight voice --in VOICE.txt"));
+          "  import it: safelight signers --in VOICE.txt"));
 }
 
 /* Whether this home can sign it, and in which voice. SL_E_REFUSED or SL_E_USAGE say why not. */

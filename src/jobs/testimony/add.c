@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record add`: submits testimony to a locker. Each encrypted input is a separate
+ * `safelight testimony add`: submits testimony to a locker. Each encrypted input is a separate
  * testimony; all other inputs of one command form a single testimony.
  */
 #include <stdio.h>
@@ -24,7 +24,7 @@ sl_rc sl_record_locker_name(const struct sl_vault *v, const char **name, struct 
         return sl_fail(
             err, SL_E_USAGE,
             _("there are several lockers, and none is called '%s'\n"
-              "  specify which locker to use: --to LOCKER (for record page: --locker NAME)"),
+              "  specify which locker to use: --to LOCKER (for testimony page: --locker NAME)"),
             USUAL);
     return SL_OK;
 }

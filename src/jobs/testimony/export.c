@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record export`: exports, for one reader, the testimonies that their authors have
+ * `safelight testimony export`: exports, for one reader, the testimonies that their authors have
  * allowed. Each export is numbered from 1, and nothing in it points to a testimony outside it.
  */
 #include <stdio.h>
@@ -88,10 +88,10 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
                 err, SL_E_REFUSED,
                 job->court
                     ? _("'%s' cannot be exported: its author has not allowed a court to see it\n"
-                        "  ask the author, then record the answer: safelight record sort %s")
+                        "  ask the author, then record the answer: safelight testimony sort %s")
                     : _("'%s' cannot be exported: its author has not allowed a funder, a festival "
                         "or the press to see it\n"
-                        "  ask the author, then record the answer: safelight record sort %s"),
+                        "  ask the author, then record the answer: safelight testimony sort %s"),
                 job->ids[i], job->ids[i]);
         SL_TRY(check_decided(e, a, err));
         if (!is_chosen(e, a))
@@ -146,7 +146,7 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
     return sl_fail(err, SL_E_REFUSED,
                    _("nothing can be exported: none of the %zu testimonies has its author's "
                      "consent for this kind of export\n"
-                     "  ask the authors, then record each answer: safelight record sort ID"),
+                     "  ask the authors, then record each answer: safelight testimony sort ID"),
                    all->count);
 }
 
@@ -168,10 +168,10 @@ static bool has_unsorted_addition(const struct exporting *e, const struct sl_acc
                 a->sorted == NULL
                     ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
                         "reviewed yet\n"
-                        "  read it before you pass the export on: safelight record show %.12s")
+                        "  read it before you pass the export on: safelight testimony show %.12s")
                     : _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
                         "in this export\n"
-                        "  read it before you pass the export on: safelight record show %.12s"),
+                        "  read it before you pass the export on: safelight testimony show %.12s"),
                 (const char *)t->id.at, (const char *)id.at, (const char *)t->id.at);
     }
     return found;
@@ -266,7 +266,7 @@ static sl_rc write_copies(struct exporting *e, struct sl_bundle *to, size_t i, s
         sl_tell(e->sl, SL_SAY_WARNING,
                 _("the files of %.12s are not exported: that testimony's author has not allowed a "
                   "funder, a festival or the press to have them\n"
-                  "  ask the author, then record the answer: safelight record sort %.12s"),
+                  "  ask the author, then record the answer: safelight testimony sort %.12s"),
                 c->shown.line.id, c->shown.line.id);
         return SL_OK;
     }

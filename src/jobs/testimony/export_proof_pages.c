@@ -154,7 +154,7 @@ sl_rc sl_proofs_choose_pages(struct sl *sl, struct sl_proofs *p, struct sl_err *
                 _("this export reveals roughly how many other testimonies exist: its recipient can "
                   "estimate their number, because two of its timestamps cover %zu of the same "
                   "checksums\n"
-                  "  before you hand it over, read DATES in: man safelight-record"),
+                  "  before you hand it over, read DATES in: man safelight-testimony"),
                 shared);
     return SL_OK;
 }

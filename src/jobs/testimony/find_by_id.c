@@ -25,7 +25,7 @@ static sl_rc read_name(const char *typed, struct name *ret, struct sl_err *err)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("give at least the first %u digits of the testimony's id, as `safelight "
-                     "record list` shows it"),
+                     "testimony list` shows it"),
                    SL_ID_DIGITS_LEAST);
 }
 
@@ -94,7 +94,7 @@ sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const ch
     if (found == NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("no testimony id begins with '%s'\n"
-                         "  to see the ids: safelight record list"),
+                         "  to see the ids: safelight testimony list"),
                        name);
     if (fitting > 1)
         list_fitting(sl, all, &n);

@@ -116,7 +116,7 @@ static sl_rc unlock(void *self, struct sl_view header, struct sl_age_key *key, s
         err, SL_E_REFUSED,
         _("this testimony is encrypted to another locker, or to one that is locked here\n"
           "  ask the witness which page they used; keep the file, and unlock the locker: safelight "
-          "open LOCKER"));
+          "unlock LOCKER"));
 }
 
 struct pouring {

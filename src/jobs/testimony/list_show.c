@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record list` and `record show`: loads the testimony record, and shows the testimonies
- * that this home can read.
+ * `safelight testimony list` and `testimony show`: loads the testimony record, and shows the
+ * testimonies that this home can read.
  */
 #include <string.h>
 
@@ -71,7 +71,7 @@ static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct s
             continue;
         sl_texts_name(&all, &key.locker, name);
         sl_tell(sl, SL_SAY_INFO,
-                _("a testimony by '%s' is locked, and the trustees can unlock it: safelight open "
+                _("a testimony by '%s' is locked, and the trustees can unlock it: safelight unlock "
                   "%s --reason TEXT"),
                 sl_show(e->says->by.alias).text, name);
     }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record sort`: records a review of a testimony, with what the reviewer knows about it
- * and whom its author allows to see it. The review is stored next to the testimony and does not
+ * `safelight testimony sort`: records a review of a testimony, with what the reviewer knows about
+ * it and whom its author allows to see it. The review is stored next to the testimony and does not
  * change it.
  */
 #include <string.h>
@@ -23,7 +23,7 @@ static sl_rc is_one_of(const char *text, const char *const *words, const char *w
             return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%.40s' is not a valid answer to the question of %s\n"
-                     "  for the valid answers, see: safelight record sort --help"),
+                     "  for the valid answers, see: safelight testimony sort --help"),
                    text, what);
 }
 
@@ -49,7 +49,7 @@ static sl_rc judge_act(const char *word, struct sl_err *err)
     return word[0] == '\0' ? SL_OK
                            : sl_fail(err, SL_E_USAGE,
                                      _("'%.40s' is not a known kind of act\n"
-                                       "  to list them: safelight record sort --help"),
+                                       "  to list them: safelight testimony sort --help"),
                                      word);
 }
 

@@ -15,7 +15,7 @@
 #define FILE_MAX  8192u
 #define ROOTS_MAX 65536u
 
-/* Four operators, of which any two suffice. safelight-record(1) names the root of each, and
+/* Four operators, of which any two suffice. safelight-testimony(1) names the root of each, and
  * Debian's ca-certificates has all of them. */
 static const char USUAL[] = "digicert http://timestamp.digicert.com\n"
                             "sectigo http://timestamp.sectigo.com\n"

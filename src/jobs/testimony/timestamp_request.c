@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record date`: puts a salted hash (a line) for each testimony without a timestamp on a
- * page, and has RFC 3161 timestamp authorities sign the page's hash. They learn that someone asked,
- * but not who, for what, or for how many testimonies.
+ * `safelight testimony date`: puts a salted hash (a line) for each testimony without a timestamp on
+ * a page, and has RFC 3161 timestamp authorities sign the page's hash. They learn that someone
+ * asked, but not who, for what, or for how many testimonies.
  */
 #include <stdio.h>
 #include <stdlib.h>

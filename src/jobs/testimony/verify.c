@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record verify`: checks that an export's texts and files are the ones that two
+ * `safelight testimony verify`: checks that an export's texts and files are the ones that two
  * timestamp authorities timestamped. It needs no home. The entry point is at the end of this file;
  * above it is step 3, which checks each text and file against its proof.
  */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The parts of `record verify`. It applies the same rules as check.sh, in the same three steps: the
- * export's file names, its timestamped pages, and its texts and files (docs/format/timestamps.md).
+ * The parts of `testimony verify`. It applies the same rules as check.sh, in the same three steps:
+ * the export's file names, its timestamped pages, and its texts and files
+ * (docs/format/timestamps.md).
  */
 #pragma once
 

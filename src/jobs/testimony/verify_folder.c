@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Step 1 of `record verify`: accounts for every file and folder name in an export. It also opens
+ * Step 1 of `testimony verify`: accounts for every file and folder name in an export. It also opens
  * files and reports findings for the other steps.
  */
 #include <fcntl.h>

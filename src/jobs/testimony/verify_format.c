@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decodes the untrusted data that `record verify` finds in an export: names, timestamped pages and
- * proofs.
+ * Decodes the untrusted data that `testimony verify` finds in an export: names, timestamped pages
+ * and proofs.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Step 2 of `record verify`: checks which timestamp authorities have signed each page of hashes,
+ * Step 2 of `testimony verify`: checks which timestamp authorities have signed each page of hashes,
  * and when.
  */
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight record page`: writes tell.html, the page with which a witness submits testimony, with
- * a locker's public key in it. Anyone who has the page can write to that locker, but cannot read
- * anything.
+ * `safelight testimony page`: writes tell.html, the page with which a witness submits testimony,
+ * with a locker's public key in it. Anyone who has the page can write to that locker, but cannot
+ * read anything.
  */
 #include <safelight/page.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The `alive` command: writes a check-in, a journal entry that shows only that this person is still
- * active. Any other entry by the person shows the same.
+ * The `check-in` command: writes a check-in, a journal entry that shows only that this person is
+ * still active. Any other entry by the person shows the same.
  */
 #include "base/message.h"
 #include "format/signing_bodies.h"

@@ -76,7 +76,7 @@ static sl_rc check_maker(const struct sl_journal *j, const struct sl_ordered_mak
         return sl_fail(err, SL_E_REFUSED,
                        _("the key of '%s' was revoked\n"
                          "  if a thief revoked it, make a new key, and ask a trustee to run: "
-                         "safelight order maker"),
+                         "safelight motion maker"),
                        alias);
     return SL_OK;
 }

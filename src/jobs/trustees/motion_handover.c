@@ -306,7 +306,7 @@ static sl_rc may_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_jo
         return sl_fail(
             err, SL_E_REFUSED,
             _("this motion to replace the trustees is out of date: it does not list every current "
-              "administrator: propose the new trustees again with: safelight order trustees"));
+              "administrator: propose the new trustees again with: safelight motion trustees"));
     SL_TRY(sl_handing_warn(sl, v, j, &h->order->is, err));
     if (others != 0)
         sl_tell(sl, SL_SAY_WARNING,

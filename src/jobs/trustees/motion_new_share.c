@@ -34,7 +34,7 @@ static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
         return sl_fail(err, SL_E_MISSING,
                        _("you cannot accept the role of trustee: no motion that the trustees have "
                          "passed names this key folder's contact file as a new trustee\n"
-                         "  see: safelight order"));
+                         "  see: safelight motion"));
     return SL_OK;
 }
 

@@ -83,7 +83,7 @@ static sl_rc find_old(struct settling *s, struct sl_err *err)
                ? SL_OK
                : sl_fail(err, SL_E_REFUSED,
                          _("the trustees have not appointed you to replace an administrator\n"
-                           "  see: safelight order"));
+                           "  see: safelight motion"));
 }
 
 /* ---- what they said ---- */

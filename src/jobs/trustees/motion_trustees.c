@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The `order trustees` command: proposes a motion to replace the trustees. The later steps of the
+ * The `motion trustees` command: proposes a motion to replace the trustees. The later steps of the
  * old and new trustees are in motion_handover.c and motion_new_share.c.
  */
 #include <stdio.h>

@@ -151,7 +151,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     if (order == NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("no motion has an id that begins with '%s'\n"
-                         "  see: safelight order"),
+                         "  see: safelight motion"),
                        sl_show(id).text);
     SL_TRY(sl_order_show(&open, j, order, ret, err));
     return out != NULL ? write_text(sl, order, out, err) : SL_OK;

@@ -140,7 +140,7 @@ static sl_rc count_motion(void *who, const struct sl_journal_order *m, struct sl
     return SL_OK;
 }
 
-/* The key is revoked only by `order settle`, which a trustee may never see. Another trustee's
+/* The key is revoked only by `motion settle`, which a trustee may never see. Another trustee's
  * single vote has no effect here, because one stolen key must not block requests. */
 sl_rc sl_asker_check_votes(struct sl *sl, const struct sl_production_state *s,
                            const struct sl_request *r, bool vouch, struct sl_err *err)

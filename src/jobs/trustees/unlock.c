@@ -87,20 +87,20 @@ static sl_rc nothing_waits(const struct sl_asking *a, const struct sl_open *job,
         (void)sl_fail(err, SL_E_USAGE,
                       _("the answers to the request for locker '%s' cannot be read here: the "
                         "locker has been locked since, or another machine sent the request\n"
-                        "  ask again with: safelight open %s --reason TEXT"),
+                        "  ask again with: safelight unlock %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
     else if (a->journal != NULL && sl_journal_trustees(a->journal) != NULL &&
              sl_journal_trustees(a->journal)->is.epoch > 0)
         (void)sl_fail(err, SL_E_USAGE,
                       _("there is no current request for locker '%s'; requests to the previous "
                         "trustees ended when they were replaced\n"
-                        "  ask with: safelight open %s --reason TEXT"),
+                        "  ask with: safelight unlock %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
     else
         (void)sl_fail(err, SL_E_USAGE,
                       _("there is no request for locker '%s' yet (or it has expired, by this "
                         "machine's clock)\n"
-                        "  ask with: safelight open %s --reason TEXT"),
+                        "  ask with: safelight unlock %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
     return sl_fail_kind(err, SL_E_USAGE, "no-reason");
 }
@@ -118,7 +118,7 @@ static sl_rc ask_or_wait(struct sl_asking *a, const struct sl_open *job, struct 
               "its requests\n"
               "  make a new key folder and contact file, and speak with the administrator\n"
               "  if the administrator's key was stolen, call a trustee: they can replace the "
-              "administrator (safelight order), and answer you offline: --out FILE"));
+              "administrator (safelight motion), and answer you offline: --out FILE"));
     if (waits == NULL || job->again) {
         if (job->reason == NULL || job->reason[0] == '\0')
             return nothing_waits(a, job, now, err);

@@ -342,10 +342,11 @@ static sl_rc say_request(struct sl_asking *a, const struct asked_request *r, str
     for (size_t i = 0; i < count; i++)
         to[says.to_count++] = trustees[i].recipient;
     sl_age_identity_recipient(v->person, &to[says.to_count++]);
-    return sl_onward_by_hand(sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
-                             _("or ask the trustees offline: run safelight open LOCKER --out FILE, "
-                               "and send FILE to the trustees"),
-                             err);
+    return sl_onward_by_hand(
+        sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
+        _("or ask the trustees offline: run safelight unlock LOCKER --out FILE, "
+          "and send FILE to the trustees"),
+        err);
 }
 
 sl_rc sl_asked_reason_fits(const char *reason, struct sl_err *err)

@@ -40,20 +40,20 @@ SL_CLI_VERB(repair);
 SL_CLI_VERB(keeper);
 SL_CLI_VERB(status);
 SL_CLI_VERB(locker);
-SL_CLI_VERB(open);
+SL_CLI_VERB(unlock);
 SL_CLI_VERB(requests);
-SL_CLI_VERB(appoint); /* the command `order` */
+SL_CLI_VERB(motion);
 SL_CLI_VERB(approve);
 SL_CLI_VERB(refuse);
 SL_CLI_VERB(mail);
 SL_CLI_VERB(setup);
 SL_CLI_VERB(entry);
-SL_CLI_VERB(record);
-SL_CLI_VERB(speak); /* the command `say`; output.h already has sl_cli_say() */
-SL_CLI_VERB(voice);
+SL_CLI_VERB(testimony);
+SL_CLI_VERB(sign);
+SL_CLI_VERB(signers);
 SL_CLI_VERB(release);
 SL_CLI_VERB(letter);
-SL_CLI_VERB(alive);
+SL_CLI_VERB(check_in);
 SL_CLI_VERB(passphrase);
 SL_CLI_VERB(mhl);
 SL_CLI_VERB(scrub);
@@ -171,7 +171,8 @@ void sl_cli_text_json(struct sl_json_pen *p, const struct sl_text_line *line);
 
 /* Prints which trustees have signed a text, and writes the same as fields of an open JSON object
  * (`pen` NULL: none). */
-void sl_cli_signers(struct sl_cli *c, const struct sl_said_letter *got, struct sl_json_pen *pen);
+void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *got,
+                          struct sl_json_pen *pen);
 
 /* The `release` subcommands that work on a film's folder. cmd_release.c handles `release check` of
  * a signed text. */

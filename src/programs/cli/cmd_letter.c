@@ -26,14 +26,14 @@ const char *sl_cli_letter_page(void)
              "names counts the encrypted names in DIR, which may hold files, saved emails and\n"
              "exported chats. Counting needs no key folder and decrypts no name. Exit 6 means\n"
              "that there are too few. When there are enough, ask the trustees with\n"
-             "`safelight open LOCKER`. Each trustee counts a copy of DIR with\n"
+             "`safelight unlock LOCKER`. Each trustee counts a copy of DIR with\n"
              "`safelight approve ID --names DIR`.\n"
              "\n"
              "When the locker is unlocked, ask each person to confirm, and keep or strike\n"
              "(remove) their name. The answers are saved in your key folder, so you can take\n"
              "days over this. --out writes the list once every name is decided. With fewer\n"
              "names than were promised, it writes nothing (exit 5). Then have the list signed:\n"
-             "`safelight say NAMES.txt`.\n"
+             "`safelight sign NAMES.txt`.\n"
              "\n"
              "      --at NUMBER    make: publish only with at least this many names (2 to\n"
              "                     1000)\n"
@@ -103,7 +103,7 @@ static sl_rc make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *er
     sl_json_u64(pen, "promised", job->names);
     sl_cli_pen_name(pen, "locker", "locker64", got.locker);
     sl_json_word(pen, "voice_digits", got.voice_digits);
-    sl_cli_signers(c, &got.letter, pen);
+    sl_cli_print_signers(c, &got.letter, pen);
     sl_cli_pen_name(pen, "page", "page64", got.page);
     sl_json_word(pen, "page_digits", got.page_digits);
     sl_json_word(pen, "page_sha256", got.page_sha256);

@@ -24,8 +24,9 @@ const char *sl_cli_locker_page(void)
              "can then read it, and a grant cannot be revoked.\n"
              "\n"
              "close deletes a locker's key from this machine, together with your requests for\n"
-             "it. The locker stays locked here until you use `safelight open`. close warns you\n"
-             "if someone who seizes this key folder could still get the key from the journal.\n"
+             "it. The locker stays locked here until you use `safelight unlock`. close warns\n"
+             "you if someone who seizes this key folder could still get the key from the\n"
+             "journal.\n"
              "\n"
              "      --instead-of LOCKER  new: replace a locker whose key may be stolen;\n"
              "                           camera gets the replacement camera-2\n"
@@ -41,7 +42,7 @@ static void print_line(struct sl_cli_out *o, const struct sl_locker_line *line)
 
     switch (line->state) {
     case SL_LOCKER_SHUT:
-        state = line->quorum ? _("locked: request it with `safelight open`") : _("locked");
+        state = line->quorum ? _("locked: request it with `safelight unlock`") : _("locked");
         break;
     case SL_LOCKER_GRANTED: state = _("unlocked: granted to you"); break;
     case SL_LOCKER_OPENED: state = _("unlocked: the trustees approved"); break;
@@ -124,7 +125,7 @@ static void print_made(struct sl_cli_out *o, const struct sl_locker_made *made)
                  sl_typed(made->first).text);
     sl_cli_print(o,
                  made->trustees
-                     ? _("  to ask the trustees to unlock it: safelight open %s --reason TEXT\n")
+                     ? _("  to ask the trustees to unlock it: safelight unlock %s --reason TEXT\n")
                      : _("  to let a person read it: safelight locker grant %s CONTACT\n"),
                  sl_typed(made->name).text);
     if (made->again && made->instead_of[0] != '\0')

@@ -230,7 +230,7 @@ static void step_readers(struct steps *s, const struct sl_seized_done *d)
         if (!is_new_replacement(d, i))
             continue;
         (void)snprintf(arguments, sizeof arguments,
-                       d->trustees ? "open %s --reason \"...\"" : "locker grant %s CONTACT",
+                       d->trustees ? "unlock %s --reason \"...\"" : "locker grant %s CONTACT",
                        sl_typed(d->lockers[i].replacement).text);
         add_command(s, !d->trustees, arguments);
     }
@@ -279,7 +279,7 @@ static void print_steps(struct steps *s, const struct sl_seized_done *d)
         step_kits(s, d);
     begin_step(s, "other-writers",
                _("Old pages for witnesses, and offloads from members' own key folders, go on "
-                 "encrypting to the old locker. Give each witness a new page (safelight record "
+                 "encrypting to the old locker. Give each witness a new page (safelight testimony "
                  "page), and a kit to each member who offloads or adds testimony. Restart any "
                  "Safelight that is still running."));
     if (d->trustees)

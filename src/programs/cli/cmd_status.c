@@ -124,7 +124,7 @@ static void print_people(struct sl_cli_out *o, const struct sl_status *s)
         sl_cli_print(o,
                      _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES; both sets may be able to "
                        "unlock lockers\n"
-                       "  call all of them, and propose new trustees: safelight order trustees\n"),
+                       "  call all of them, and propose new trustees: safelight motion trustees\n"),
                      sl_cli_show(s->torn[i]).text);
     if (s->requests > 0)
         sl_cli_print(o, _("pending requests: %u\n"), s->requests);

@@ -190,7 +190,7 @@ static void show_named(struct showing *s, const struct sl_cli_names *w,
         sl_cli_sentence(o, "%s  %s\n", how_to_ask(), question());
     if (got->written)
         sl_cli_sentence(
-            o, _("the list '%s' has %u names. Ask the trustees to sign it: safelight say %s\n"),
+            o, _("the list '%s' has %u names. Ask the trustees to sign it: safelight sign %s\n"),
             sl_cli_show(w->job.out).text, got->kept, sl_typed(w->job.out).text);
     sl_json_u64(s->pen, "strange", got->strange);
     sl_json_u64(s->pen, "repeated", got->repeated);

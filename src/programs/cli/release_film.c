@@ -139,7 +139,7 @@ static void show_made(struct sl_cli *c, const struct sl_release_make *job,
     else if (got->written)
         sl_cli_print(&c->out, _("'%s' was written: it lists %zu files\n"),
                      sl_cli_show(got->list.text).text, got->files);
-    sl_cli_signers(c, &got->list, pen);
+    sl_cli_print_signers(c, &got->list, pen);
     sl_json_bool(pen, "dry_run", job->dry_run);
     sl_cli_pen_name(pen, "text", "text64", got->list.text);
     sl_json_word(pen, "sha256", got->list.sha256);
@@ -217,7 +217,7 @@ static void show_withdrawal(struct sl_cli *c, const struct sl_release_against *j
               "  send '%s' and its signatures to everyone who has the film: the withdrawal takes\n"
               "  effect after 14 days, unless a trustee objects\n"),
             got->signers, got->trustees, sl_cli_show(got->text).text);
-    sl_cli_signers(c, got, pen);
+    sl_cli_print_signers(c, got, pen);
 }
 
 static sl_rc withdraw_or_collect(struct sl_cli *c, const struct sl_release_against *job,

@@ -3,6 +3,9 @@
  * The table of all jobs that a window can request, each with its command line. A window supplies
  * only the values in braces. No shell sees them, and none can become an option. Paths must lead to
  * a connected disk or into the window's home.
+ *
+ * Some jobs use a command's second name (`open`, `order`, `record`). The name appears in the job's
+ * result as "verb", which must stay the same between releases.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -18,7 +18,7 @@ struct sl_journal_later {
     const struct sl_journal_entry *entry; /* its LOCKER_NAME entry, in the journal's `words` */
     const char *author;                   /* alias; owned by the journal */
     size_t session;
-    bool trusted; /* false: cancelled by `order settle`, or written after it (LOCKER-7) */
+    bool trusted; /* false: cancelled by `motion settle`, or written after it (LOCKER-7) */
 };
 
 /* Builds the list. Call it once the journal has its `words`. */

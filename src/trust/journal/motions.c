@@ -127,7 +127,7 @@ sl_rc sl_motion_find(const struct sl_journal *j, const char *id, struct sl_journ
             return sl_fail(
                 err, SL_E_USAGE,
                 _("more than one motion has an id that begins with '%s': type more digits\n"
-                  "  for the full ids, see: safelight --json order"),
+                  "  for the full ids, see: safelight --json motion"),
                 id);
         if (m != NULL)
             found = SL_TAKE(m);

@@ -139,7 +139,7 @@ sl_rc sl_request_check(const struct sl_quorum *q, const struct sl_sealed_locker 
             _("the request is for another set of trustees (set number %u; the current set is %u)\n"
               "  if the requester's disks missed the change, a trustee connects one of them and "
               "runs: safelight repair\n"
-              "  then make a new request: safelight open"),
+              "  then make a new request: safelight unlock"),
             r->quorum_epoch, q->epoch);
     if (!sl_id_same(&r->locker, &l->locker) || r->locker_epoch != l->epoch)
         return sl_fail(err, SL_E_REFUSED,
@@ -160,6 +160,6 @@ sl_rc sl_request_fresh(const struct sl_request *r, int64_t now, struct sl_err *e
         (void)strftime(date, sizeof date, "%Y-%m-%d %H:%M UTC", &tm);
     return sl_fail(err, SL_E_REFUSED,
                    _("the request expired on %s, according to this machine's clock\n"
-                     "  make a new request: safelight open"),
+                     "  make a new request: safelight unlock"),
                    date);
 }

@@ -1,28 +1,29 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record: submits, lists, reviews, timestamps, exports and verifies testimonies.
+ * safelight testimony: submits, lists, reviews, timestamps, exports and verifies testimonies.
  */
 #include <string.h>
 
 #include "base/message.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 static const char HELP[] = gettext_noop(
     "record testimony on set, and review it in a safe place\n"
     "\n"
-    "usage: safelight record page --out FILE [--locker NAME]\n"
-    "       safelight record add [FILE...] [--to LOCKER] [--about ID]\n"
-    "                            [--for trustees|CONTACT]\n"
-    "       safelight record list\n"
-    "       safelight record show ID [--out DIR]\n"
-    "       safelight record sort ID [--date DAY] [--until DAY] [--act ACT]\n"
-    "                             [--who ALIAS] [--summary FILE] [--heard HOW]\n"
-    "                             [--may WHOM]\n"
-    "       safelight record date\n"
-    "       safelight record export [ID...] --for fund|court --out DIR\n"
-    "       safelight record export [ID...] --for fund|court --to CONTACT --out FILE\n"
-    "       safelight record export [ID...] --for fund --files --out DIR\n"
-    "       safelight record verify FOLDER [--roots FILE]\n"
+    "usage: safelight testimony page --out FILE [--locker NAME]\n"
+    "       safelight testimony add [FILE...] [--to LOCKER] [--about ID]\n"
+    "                               [--for trustees|CONTACT]\n"
+    "       safelight testimony list\n"
+    "       safelight testimony show ID [--out DIR]\n"
+    "       safelight testimony sort ID [--date DAY] [--until DAY] [--act ACT]\n"
+    "                                [--who ALIAS] [--summary FILE] [--heard HOW]\n"
+    "                                [--may WHOM]\n"
+    "       safelight testimony date\n"
+    "       safelight testimony export [ID...] --for fund|court --out DIR\n"
+    "       safelight testimony export [ID...] --for fund|court --to CONTACT\n"
+    "                                  --out FILE\n"
+    "       safelight testimony export [ID...] --for fund --files --out DIR\n"
+    "       safelight testimony verify FOLDER [--roots FILE]\n"
     "\n"
     "page writes a web page on which a witness can write a testimony, with a phone or\n"
     "any computer. The testimony is encrypted to the locker, and the witness sends it\n"
@@ -54,6 +55,8 @@ static const char HELP[] = gettext_noop(
     "verify checks that each text and file of an export is unaltered, and shows which\n"
     "timestamp authorities signed it, and when. It needs no key folder and no\n"
     "network.\n"
+    "\n"
+    "`safelight record` is another name for this command.\n"
     "\n"
     "      --kit FILE      add: use this kit, on a write-only machine\n"
     "      --to LOCKER     add: the locker, if there are several (default: `notes`)\n"
@@ -89,7 +92,7 @@ static const char HELP[] = gettext_noop(
     "                      fund court,fund nobody; and with copies of its files:\n"
     "                      fund,files court,fund,files\n");
 
-const char *sl_cli_record_page(void)
+const char *sl_cli_testimony_page(void)
 {
     return _(HELP);
 }
@@ -174,13 +177,13 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
             &c->out,
             _("Testimonies: %u left out, because consent is missing or was withdrawn. Ask the "
               "witnesses. If a warning says that a testimony is held back, follow that warning. "
-              "For the others, run: safelight record sort ID\n"),
+              "For the others, run: safelight testimony sort ID\n"),
             got.left_out);
     if (got.undated > 0)
         sl_cli_sentence(
             &c->out,
             _("Testimonies: %u exported without a timestamp, so the recipient cannot distinguish "
-              "them from forgeries. To fix this: safelight record date, then export again\n"),
+              "them from forgeries. To fix this: safelight testimony date, then export again\n"),
             got.undated);
     if (!job.court && got.files > 0)
         sl_cli_sentence(&c->out, "%s",
@@ -305,14 +308,14 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
     return sl_cli_fits(w->files, *what == WHAT_EXPORT, "--files", WHAT[*what], err);
 }
 
-sl_rc sl_cli_record(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_testimony(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_cli_record w = { 0 };
     unsigned what = WHAT_LIST;
     const char *id = NULL;
 
     SL_TRY(read_words(c, &w, &what, err));
-    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "record", WHAT[what]);
+    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, c->command, WHAT[what]);
     c->takes_kit = what == WHAT_ADD;
     if (what == WHAT_ADD)
         return sl_cli_record_add(c, &w, err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record sort: reviews a testimony, from options or by asking a few questions. Each
+ * safelight testimony sort: reviews a testimony, from options or by asking a few questions. Each
  * question suggests the current value, and accepts "?" for unknown.
  */
 #include <stdio.h>
@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "cli/question.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 #define NOT_KNOWN      "?"
 #define SUMMARY_MAX    1000u
@@ -302,6 +302,6 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
     free(s.text);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);
-    sl_json_word(sl_cli_pen(&c->out, "record"), "id", id);
+    sl_json_word(sl_cli_pen(&c->out, c->command), "id", id);
     return rc;
 }

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record page: writes tell.html, on which a witness without Linux encrypts a testimony to
- * a locker.
+ * safelight testimony page: writes tell.html, on which a witness without Linux encrypts a testimony
+ * to a locker.
  */
 #include <safelight/page.h>
 
 #include <string.h>
 
 #include "base/message.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 static void print(struct sl_cli *c, const char *out, const struct sl_tell_page_made *got)
 {
@@ -19,7 +19,7 @@ static void print(struct sl_cli *c, const char *out, const struct sl_tell_page_m
         _("The page is in '%s'. Testimony written on it is encrypted to the locker '%s'.\n"
           "  its fingerprint, to read aloud: %s\n"
           "Hand it over in person. Anyone who altered it on the way could read the testimony.\n"
-          "Import the files that witnesses send with `safelight record add FILE`.\n"),
+          "Import the files that witnesses send with `safelight testimony add FILE`.\n"),
         sl_cli_show(out).text, locker.text, got->digits);
     if (got->doubt[0] != '\0')
         sl_cli_warn(&c->out, _("it may never be possible to unlock this locker: %s\n"), got->doubt);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight open: asks the trustees to unlock a locker, or collects their answers.
+ * safelight unlock: asks the trustees to unlock a locker, or collects their answers.
  */
 #include <fcntl.h>
 #include <safelight/plugged.h>
@@ -10,18 +10,20 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-const char *sl_cli_open_page(void)
+const char *sl_cli_unlock_page(void)
 {
     return _("ask the trustees to unlock a locker; collect their answers\n"
              "\n"
-             "usage: safelight open LOCKER --reason TEXT [--expires DAYS] [--again]\n"
-             "                             [--out FILE]\n"
-             "       safelight open LOCKER [--in FILE]...\n"
+             "usage: safelight unlock LOCKER --reason TEXT [--expires DAYS] [--again]\n"
+             "                               [--out FILE]\n"
+             "       safelight unlock LOCKER [--in FILE]...\n"
              "\n"
              "With a reason, this sends a request. Without one, it collects the answers. The\n"
              "locker is unlocked when enough trustees have approved. Exit 6 means that answers\n"
              "are still missing. The request (--out) and the answers (--in) can also be\n"
              "exchanged as files, and then no keeper is needed.\n"
+             "\n"
+             "`safelight open` is another name for this command.\n"
              "\n"
              "      --reason TEXT       your reason, for the trustees to read. Omit it to be\n"
              "                          asked, which keeps it out of the shell's history\n"
@@ -145,7 +147,7 @@ static sl_rc ask_or_collect(struct sl_cli *c, const struct sl_open *job, struct 
     return sl_open_locker(c->sl, &full, ret, err);
 }
 
-sl_rc sl_cli_open(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_unlock(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_open job = { .expires_days = SL_EXPIRES_DAYS };
     struct sl_opening got = { 0 };
@@ -157,7 +159,7 @@ sl_rc sl_cli_open(struct sl_cli *c, struct sl_err *err)
     sl_cli_bar_off(&c->out);
     if (rc == SL_OK || (rc != SL_E_USAGE && got.trustee_count > 0)) {
         print(&c->out, &job, &got, written);
-        struct sl_json_pen *pen = sl_cli_pen(&c->out, "open");
+        struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
         write_json(pen, &job, &got, written);
     }
     return rc;

@@ -7,7 +7,7 @@
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 #define SHOWN_ID      12
 #define SHOWN_LETTERS 60u /* of a text, in a list */
@@ -96,7 +96,8 @@ static void print_sorted(struct sl_cli_out *o, const struct sl_record_line *line
     const struct sl_record_sorted *as = &line->as;
 
     if (!line->sorted) {
-        sl_cli_print(o, _("  not reviewed yet: safelight record sort %.*s\n"), SHOWN_ID, line->id);
+        sl_cli_print(o, _("  not reviewed yet: safelight testimony sort %.*s\n"), SHOWN_ID,
+                     line->id);
         return;
     }
     print_days(o, as);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record verify: verifies an export, and prints the findings in the same lines as
+ * safelight testimony verify: verifies an export, and prints the findings in the same lines as
  * check.sh.
  */
 #include <stdlib.h>
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timestamp *by)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record add: submits testimony. Warns the witness what not to write, and which traces
+ * safelight testimony add: submits testimony. Warns the witness what not to write, and which traces
  * remain on this machine.
  */
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "cli/question.h"
-#include "cli/record.h"
+#include "cli/testimony.h"
 
 struct adding {
     struct sl_cli_out *out;
@@ -90,7 +90,7 @@ const char *sl_cli_record_memory(void)
 
 sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "record");
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
     struct adding a = { &c->out, pen };
     struct sl_record_add job = { .at = c->at,
                                  .locker = w->to,

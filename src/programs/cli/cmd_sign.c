@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight say: signs a text, in the film-makers' name or in one person's, so that others can
+ * safelight sign: signs a text, in the film-makers' name or in one person's, so that others can
  * verify who it is from.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_speak_page(void)
+const char *sl_cli_sign_page(void)
 {
     return _("sign a text, so that anyone can verify who it is from\n"
              "\n"
-             "usage: safelight say TEXT.txt [--mine] [--out FILE] [--original FILE]\n"
-             "                              [--dry-run]\n"
+             "usage: safelight sign TEXT.txt [--mine] [--out FILE] [--original FILE]\n"
+             "                               [--dry-run]\n"
              "\n"
              "By default, this asks the trustees to sign in the film-makers' name. Each\n"
              "trustee sees the full text (`safelight requests`) and signs it separately, with\n"
@@ -20,9 +20,11 @@ const char *sl_cli_speak_page(void)
              "\n"
              "The signatures are stored next to the text, as TEXT.1.sig, TEXT.3.sig. Put any\n"
              "signature that came as a file there too. Anyone with the signers file VOICE.txt\n"
-             "(`safelight voice`) can verify them with `safelight release check`, or with\n"
+             "(`safelight signers`) can verify them with `safelight release check`, or with\n"
              "`ssh-keygen -Y verify`, which most systems have. A signature is permanent: it\n"
              "cannot be revoked.\n"
+             "\n"
+             "`safelight say` is another name for this command.\n"
              "\n"
              "      --mine           sign at once in your own name, not for a film, with a key\n"
              "                       that belongs to no production\n"
@@ -47,10 +49,11 @@ static void show_makers(struct sl_cli *c, const struct sl_say *job,
                 ? _("'%s' can be signed; %u of the %u trustees would be needed to sign it\n")
                 : _("the trustees are asked to sign '%s': %u of %u are needed\n"),
             sl_cli_show(got->text).text, got->need, got->trustees);
-    sl_cli_signers(c, got, pen);
+    sl_cli_print_signers(c, got, pen);
 }
 
-void sl_cli_signers(struct sl_cli *c, const struct sl_said_letter *got, struct sl_json_pen *pen)
+void sl_cli_print_signers(struct sl_cli *c, const struct sl_said_letter *got,
+                          struct sl_json_pen *pen)
 {
     for (unsigned i = 0; i < got->trustees; i++) {
         const struct sl_signer *one = &got->by[i];
@@ -95,7 +98,7 @@ static void show_mine(struct sl_cli *c, const struct sl_say *job, const struct s
 
 static void show(struct sl_cli *c, const struct sl_say *job, const struct sl_said_letter *got)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "say");
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
 
     sl_json_bool(pen, "mine", job->mine);
     sl_json_bool(pen, "dry_run", job->dry_run);
@@ -107,7 +110,7 @@ static void show(struct sl_cli *c, const struct sl_say *job, const struct sl_sai
         show_makers(c, job, got, pen);
 }
 
-sl_rc sl_cli_speak(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_sign(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_said_letter got = { 0 };
     struct sl_say job = { 0 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Declarations for the subcommands of `safelight record`, which have one file each. cmd_record.c
- * parses the arguments.
+ * Declarations for the subcommands of `safelight testimony`, which have one file each.
+ * cmd_testimony.c parses the arguments.
  */
 #pragma once
 
@@ -25,10 +25,10 @@ const char *sl_cli_record_memory(void);
 
 /* Submits testimony from the named files, or from what the user types. */
 sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err);
-/* Writes the page on which a witness writes a testimony (record_page.c). */
+/* Writes the page on which a witness writes a testimony (testimony_page.c). */
 sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
                              const struct sl_cli_record *w, struct sl_err *err);
-/* Verifies an export (record_verify.c). */
+/* Verifies an export (testimony_verify.c). */
 sl_rc sl_cli_record_verify(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
                            struct sl_err *err);
 /* Reviews a testimony: applies the options, or asks questions if none were given. */

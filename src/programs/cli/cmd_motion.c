@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight order: motions by which the trustees replace the administrator or themselves, when
+ * safelight motion: motions by which the trustees replace the administrator or themselves, when
  * someone is lost or arrested.
  */
 #include <limits.h>
@@ -10,20 +10,20 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-const char *sl_cli_appoint_page(void)
+const char *sl_cli_motion_page(void)
 {
     return _("vote to replace the administrator or the trustees\n"
              "\n"
-             "usage: safelight order\n"
-             "       safelight order show ID [--out FILE]\n"
-             "       safelight order maker [ALIAS=]CONTACT [--dry-run]\n"
-             "       safelight order settle [--undo N] [--dry-run]\n"
-             "       safelight order trustees CONTACT... --quorum T [--dealers A,B]\n"
-             "                                [--dry-run]\n"
+             "usage: safelight motion\n"
+             "       safelight motion show ID [--out FILE]\n"
+             "       safelight motion maker [ALIAS=]CONTACT [--dry-run]\n"
+             "       safelight motion settle [--undo N] [--dry-run]\n"
+             "       safelight motion trustees CONTACT... --quorum T [--dealers A,B]\n"
+             "                                 [--dry-run]\n"
              "\n"
              "The trustees can replace the administrator, or themselves, by passing a motion.\n"
              "More than half of them must vote for it, each after a telephone call, with\n"
-             "`safelight approve ID`. With no arguments, order lists the motions and their\n"
+             "`safelight approve ID`. With no arguments, motion lists the motions and their\n"
              "progress. A command that proposes a motion exits with 0 when everything is\n"
              "complete, and with 6 before that.\n"
              "\n"
@@ -49,6 +49,8 @@ const char *sl_cli_appoint_page(void)
              "again. A member invites the new trustees, they accept, and the old trustees hand\n"
              "over by running approve ID once more. The lockers and the footage do not change,\n"
              "and the old shares are erased.\n"
+             "\n"
+             "`safelight order` is another name for this command.\n"
              "\n"
              "      --out FILE   show: write the motion's text to this new file\n"
              "      --quorum T   trustees: new trustees needed to unlock a locker\n"
@@ -219,7 +221,7 @@ static sl_rc each(void *who, const struct sl_order_shown *line, struct sl_err *e
 
 static sl_rc list(struct sl_cli *c, struct sl_err *err)
 {
-    struct listing l = { .c = c, .pen = sl_cli_pen(&c->out, "order") };
+    struct listing l = { .c = c, .pen = sl_cli_pen(&c->out, c->command) };
 
     sl_json_array(l.pen, "orders");
     sl_rc rc = sl_order_list(c->sl, &c->at, each, &l, err);
@@ -242,7 +244,7 @@ static sl_rc show(struct sl_cli *c, const char *id, const char *out, struct sl_e
             &c->out,
             _("  the motion's text is in '%s': send it to the trustee who reads it offline\n"),
             sl_cli_show(out).text);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "order");
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
     sl_cli_order_json(pen, &got);
     sl_cli_pen_name(pen, "out", "out64", out);
     return SL_OK;
@@ -259,7 +261,7 @@ static sl_rc maker(struct sl_cli *c, const char *card, bool dry_run, struct sl_e
     if (rc != SL_OK && (rc != SL_E_RETRY || got.id[0] == '\0'))
         return rc;
     sl_cli_order_text(&got, &c->out, false);
-    sl_cli_order_json(sl_cli_pen(&c->out, "order"), &got);
+    sl_cli_order_json(sl_cli_pen(&c->out, c->command), &got);
     return rc;
 }
 
@@ -273,7 +275,7 @@ static sl_rc trustees(struct sl_cli *c, const struct sl_order_trustees *job, str
     if (rc != SL_OK && (rc != SL_E_RETRY || got.id[0] == '\0'))
         return rc;
     sl_cli_order_text(&got, &c->out, false);
-    sl_cli_order_json(sl_cli_pen(&c->out, "order"), &got);
+    sl_cli_order_json(sl_cli_pen(&c->out, c->command), &got);
     return rc;
 }
 
@@ -340,7 +342,7 @@ static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *e
 
 static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_err *err)
 {
-    struct settling s = { .c = c, .pen = sl_cli_pen(&c->out, "order") };
+    struct settling s = { .c = c, .pen = sl_cli_pen(&c->out, c->command) };
     struct sl_order_settled got = { 0 };
     struct sl_order_settle job = { .at = c->at,
                                    .undone = undone,
@@ -380,7 +382,7 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
     return SL_OK;
 }
 
-sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_motion(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_order_trustees heirs = { 0 };
     const char *const *words = NULL, *out = NULL;
@@ -415,7 +417,7 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
     if (of_trustees && undone == UINT_MAX)
         return trustees(c, &heirs, err);
     return sl_fail(err, SL_E_USAGE,
-                   _("`safelight order`, which lists or proposes motions, takes no arguments, or "
+                   _("`safelight motion`, which lists or proposes motions, takes no arguments, or "
                      "one of: show ID, maker CONTACT, settle, trustees CONTACT...\n"
-                     "  see: safelight help order"));
+                     "  see: safelight help motion"));
 }

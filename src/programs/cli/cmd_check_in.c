@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight alive: records a check-in, for trustees who count the days since the last one.
+ * safelight check-in: records a check-in, for trustees who count the days since the last one.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_alive_page(void)
+const char *sl_cli_check_in_page(void)
 {
     return _("check in, so that the trustees know that you are active\n"
              "\n"
-             "usage: safelight alive\n"
+             "usage: safelight check-in\n"
              "\n"
              "If a release waits for your silence (release make --if-silent), the trustees\n"
              "count the days since your key folder last wrote to the journal. Run this command\n"
@@ -17,15 +17,17 @@ const char *sl_cli_alive_page(void)
              "kit does not.\n"
              "\n"
              "Nothing happens automatically if you stop checking in: the trustees are asked to\n"
-             "decide.\n");
+             "decide.\n"
+             "\n"
+             "`safelight alive` is another name for this command.\n");
 }
 
-sl_rc sl_cli_alive(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_check_in(struct sl_cli *c, struct sl_err *err)
 {
     SL_TRY(sl_cli_read(c, NULL, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     SL_TRY(sl_say_alive(c->sl, &c->at, err));
     sl_cli_print(&c->out, "%s", _("you have checked in\n"));
-    (void)sl_cli_pen(&c->out, "alive");
+    (void)sl_cli_pen(&c->out, c->command);
     return SL_OK;
 }

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight voice: exports or imports the signers file (VOICE.txt), with which others verify signed
- * texts.
+ * safelight signers: exports or imports the signers file (VOICE.txt), with which others verify
+ * signed texts.
  */
 #include "base/message.h"
 #include "cli/cmd.h"
 
-const char *sl_cli_voice_page(void)
+const char *sl_cli_signers_page(void)
 {
     return _("export the public keys that verify your signatures\n"
              "\n"
-             "usage: safelight voice --out DIR [--without NAME]... [--dry-run]\n"
-             "       safelight voice --mine --out DIR [--dry-run]\n"
-             "       safelight voice --in VOICE.txt [--yes]\n"
+             "usage: safelight signers --out DIR [--without NAME]... [--dry-run]\n"
+             "       safelight signers --mine --out DIR [--dry-run]\n"
+             "       safelight signers --in VOICE.txt [--yes]\n"
              "\n"
              "The signers file, VOICE.txt, lists the trustees' public keys and explains what\n"
              "their signatures mean. The administrator creates it once; after that, every\n"
@@ -28,6 +28,8 @@ const char *sl_cli_voice_page(void)
              "a festival, a friend abroad. They should telephone you, on a number that they\n"
              "found themselves, and compare the fingerprint that this command prints. The\n"
              "fingerprint is the beginning of the file's SHA-256, as any system shows it.\n"
+             "\n"
+             "`safelight voice` is another name for this command.\n"
              "\n"
              "      --out DIR       the folder to write to\n"
              "      --mine          your personal signers file, which belongs to no film\n"
@@ -76,7 +78,7 @@ static void show_file(struct sl_cli *c, const struct sl_voice_get *job,
 static void show(struct sl_cli *c, const struct sl_voice_get *job, const struct sl_voice_got *got,
                  bool whole)
 {
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "voice");
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, c->command);
 
     if (got->trustees > 0)
         sl_cli_print(&c->out,
@@ -121,7 +123,7 @@ static void show(struct sl_cli *c, const struct sl_voice_get *job, const struct 
     sl_json_u64(pen, "before_need", got->before_need);
 }
 
-sl_rc sl_cli_voice(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_signers(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_voice_got got = { 0 };
     struct sl_voice_get job = { .who = c };
