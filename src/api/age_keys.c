@@ -293,7 +293,7 @@ static sl_rc add_sealed(const struct sl *sl, const struct sl_unseal *job, struct
                          "  decrypt it first: safelight decrypt"));
     (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), whence);
     struct sealed s = { file, &text };
-    SL_TRY(sl_passphrase_open(sl->os, &job->from, prompt, opens, &s, &passphrase, err));
+    SL_TRY(sl_passphrase_open(sl_os_of(sl), &job->from, prompt, opens, &s, &passphrase, err));
     SL_TRY(read_saved(sl_secret_expose(text), whence, &plain, &file, err));
     return add_lines(ids, file, whence, err);
 }

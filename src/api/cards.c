@@ -16,7 +16,7 @@
 #include "base/mounts.h"
 #include "card/camera.h"
 #include "card/card.h"
-#include "context/library_state.h"
+#include "context/context.h"
 #include "format/object_name.h"
 
 #define SEEN_MAX            64u
@@ -39,7 +39,7 @@ struct listing {
 
 static bool is_new(struct listing *l, int fd)
 {
-    const struct sl_os *os = l->sl->os;
+    const struct sl_os *os = sl_os_of(l->sl);
     struct stat st;
 
     if (os->fstat(os->self, fd, &st) != 0)
@@ -175,7 +175,7 @@ static sl_rc look_at(struct sl *sl, struct sl_card *card, struct sl_plugged *ret
 static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
 {
     struct listing *l = who;
-    const struct sl_os *os = l->sl->os;
+    const struct sl_os *os = sl_os_of(l->sl);
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_plugged one = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
@@ -212,7 +212,7 @@ sl_rc sl_plugged_folders(struct sl *sl, sl_plugged_folder *each, void *who, stru
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
 
-    SL_TRY(sl_mounts_read(sl->os, &mounts, err));
+    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
     return sl_mounts_plugged(&mounts, each, who, err);
 }
 
@@ -221,6 +221,6 @@ sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *each, void *who, struct sl
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     struct listing l = { .sl = sl, .each = each, .who = who };
 
-    SL_TRY(sl_mounts_read(sl->os, &mounts, err));
+    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
     return sl_mounts_plugged(&mounts, show_one, &l, err);
 }

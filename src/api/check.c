@@ -7,15 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/command_helpers.h"
 #include "api/holdings.h"
+#include "api/roll_lookup.h"
+#include "api/same_card.h"
 #include "audit/check_journal.h"
 #include "audit/given_up.h"
 #include "base/message.h"
-#include "card/card.h"
 #include "context/misplaced_files.h"
+#include "context/production.h"
 #include "context/quorum.h"
-#include "home/later_lockers.h"
 #include "home/state.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
@@ -23,56 +23,6 @@
 #include "select/misread.h"
 #include "transfer/spool.h"
 #include "verdict/verdict.h"
-
-/* "A001" means every roll of that name, "A001~2" too: whoever asks whether a card may be formatted
- * cannot know that it was offloaded twice, the first time perhaps before the last clip. */
-static bool is_named(const char *name, const char *word)
-{
-    size_t len = strlen(word);
-
-    if (len > 2 && strcmp(word + len - 2, "~1") == 0) /* the first alone */
-        return strlen(name) == len - 2 && strncmp(name, word, len - 2) == 0;
-    return strncmp(name, word, len) == 0 &&
-           (name[len] == '\0' || (name[len] == '~' && name[len + 1] != '\0' &&
-                                  strspn(name + len + 1, "0123456789") == strlen(name + len + 1)));
-}
-
-/* "camera/A001", "A001", or the number of one that cannot be read here. "camera/A001" also means
- * "camera-2/A001": the card may have been offloaded again after the locker was replaced. */
-bool sl_vault_means(const struct sl_journal *j, const struct sl_roll *roll, const char *word)
-{
-    char path[2 * SL_ALIAS_MAX + 32];
-    char id[SL_FOLDER_TEXT];
-
-    if (word == NULL || is_named(roll->name, word))
-        return true;
-    for (int i = 0; roll->locker >= 0 && i < (int)j->vault->locker_count; i++) {
-        if (i != roll->locker && !sl_later_replaces(j->vault, roll->locker, i))
-            continue;
-        (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[i].alias, roll->name);
-        if (is_named(path, word))
-            return true;
-    }
-    sl_id_text(&roll->id, id);
-    return strcmp(word, id) == 0;
-}
-
-uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable)
-{
-    uint32_t ret = 0;
-
-    *unreachable = 0;
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        if (sl_keeper_is_dialled(v->keepers[i].url))
-            continue;
-        if (sl_vault_reach(os, v, i, false, &k, NULL) != SL_OK)
-            *unreachable |= 1u << i;
-        else if (sl_card_is_around(os, sl_keeper_folder(k)))
-            ret |= 1u << i;
-    }
-    return ret;
-}
 
 /* "camera/A001", and A001~2 with it; of one that cannot be read here its own word. */
 struct path {
@@ -147,23 +97,6 @@ struct checking {
 static bool is_worse(sl_rc a, sl_rc b)
 {
     return b == SL_OK || (a == SL_E_BROKEN && b == SL_E_UNSAFE);
-}
-
-/* Who does not even list what it has proved has lost it since, or was never given it: a spool from
- * which something was lost looks like one that was sent. Whose list cannot be read says nothing. */
-sl_rc sl_vault_recall(const struct sl_care_in *in, const struct sl_roll *roll,
-                      struct sl_checked *ret, struct sl_err *err)
-{
-    const struct sl_inventory_room room = { .home = in->home, .vault = in->vault };
-    struct sl_care_in knows = *in;
-    struct sl_gap gap;
-
-    for (size_t i = 0; i < in->journal->keeper_count; i++)
-        if (!in->journal->keepers[i].away &&
-            (sl_restore_gap(in->journal, i, &room, roll, &gap, NULL) != SL_OK ||
-             gap.lacks + gap.unfilled + gap.cut > 0))
-            knows.lacking |= 1u << i;
-    return sl_care_recall(&knows, roll, ret, err);
 }
 
 static void note_lacking(struct checking *k)

@@ -11,7 +11,6 @@
 #include "base/message.h"
 #include "base/mounts.h"
 #include "context/context.h"
-#include "context/library_state.h"
 #include "keeper/keeper.h"
 
 /* ---- plugged in, but not mounted ---- */
@@ -60,14 +59,14 @@ sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *each, void *who, st
     static const char *const members[] = { "swap", "zfs_member", "LVM2_member", NULL };
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     struct sl_os_removable all[SL_OS_VOLUMES_MAX];
-    const size_t count = sl->os->removable(sl->os->self, all, SL_OS_VOLUMES_MAX);
+    const size_t count = sl_os_of(sl)->removable(sl_os_of(sl)->self, all, SL_OS_VOLUMES_MAX);
 
-    SL_TRY(sl_mounts_read(sl->os, &mounts, err));
+    SL_TRY(sl_mounts_read(sl_os_of(sl), &mounts, err));
     for (const struct sl_os_removable *r = all; r < all + count; r++) {
         struct sl_file_system fs;
         if (is_mounted(&mounts, r))
             continue;
-        sl_file_system_on(sl->os, r->device, &fs);
+        sl_file_system_on(sl_os_of(sl), r->device, &fs);
         if (is_one_of(fs.type, members) || (r->loop && fs.type[0] == '\0'))
             continue;
         struct sl_unmounted one = {
@@ -83,6 +82,6 @@ sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *each, void *who, st
 
 sl_rc sl_plugged_test(struct sl *sl, const char *folder, struct sl_err *err)
 {
-    return sl_note(err, sl_keeper_dir_write_test(sl->os, folder, err),
+    return sl_note(err, sl_keeper_dir_write_test(sl_os_of(sl), folder, err),
                    _("testing whether '%s' can store footage"), sl_show(folder).text);
 }

@@ -12,6 +12,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "format/tar.h"
+#include "restore/restore.h"
 #include "select/proxies.h"
 
 #define HEAD_BYTES_MAX 16384u

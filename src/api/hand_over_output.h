@@ -7,7 +7,7 @@
 
 #include <safelight/page.h>
 
-#include "api/command_helpers.h"
+#include "context/production.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
 #include "select/selection.h"

@@ -6,7 +6,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
-#include "api/command_helpers.h"
+#include "api/mhl_roll.h"
 #include "base/message.h"
 #include "card/card.h"
 #include "card/read_first.h"

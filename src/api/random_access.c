@@ -5,8 +5,8 @@
  */
 #include <stdlib.h>
 
-#include "api/command_helpers.h"
 #include "base/message.h"
+#include "context/production.h"
 #include "home/scratch.h"
 #include "restore/reader.h"
 #include "select/misread.h"

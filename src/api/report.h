@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#include "api/command_helpers.h"
 #include "audit/audit.h"
+#include "context/production.h"
 #include "offload/offload.h"
 
 /* Check the destination of the report that `in` asks for. SL_E_USAGE: it is not a folder, or it is

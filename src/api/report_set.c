@@ -10,11 +10,14 @@
 
 #include "api/report.h"
 #include "api/report_day.h"
+#include "api/roll_lookup.h"
 #include "base/message.h"
 #include "members/identity.h"
 #include "report/set.h"
+#include "restore/restore.h"
 #include "select/find.h"
 #include "select/proxies.h"
+#include "select/restore_setup.h"
 
 #define PATH_BYTES (SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT)
 

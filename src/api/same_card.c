@@ -8,11 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/command_helpers.h"
+#include "api/same_card.h"
 #include "audit/audit.h"
 #include "base/message.h"
 #include "crypto/derive.h"
 #include "journal/later_lockers.h"
+#include "restore/restore.h"
 
 #define FILES_MAX (1u << 18) /* of all rolls of the name together */
 

@@ -207,8 +207,8 @@ static sl_rc unlock_passphrase(struct unlocking *u, struct sl_view header, struc
             _("the file is encrypted with a passphrase, so a private key cannot decrypt it\n"
               "  run the command without -i"));
     struct sealed s = { header, key };
-    return sl_passphrase_open(u->sl->os, &u->job->from, _("passphrase of the file"), opens, &s,
-                              &passphrase, err);
+    return sl_passphrase_open(sl_os_of(u->sl), &u->job->from, _("passphrase of the file"), opens,
+                              &s, &passphrase, err);
 }
 
 static sl_rc unlock_identities(struct unlocking *u, struct sl_view header, struct sl_age_key *key,

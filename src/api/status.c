@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/command_helpers.h"
 #include "api/health.h"
 #include "api/holdings.h"
+#include "api/roll_lookup.h"
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/duplicate_names.h"

@@ -15,6 +15,7 @@ sources = files(
   'proxies.c',
   'proxy_selection.c',
   'restore_setup.c',
+  'restore_warnings.c',
   'selection.c',
   'selection_misread.c',
   'selection_totals.c',

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds the expected head of a restored roll's MHL chain.
+ */
+#pragma once
+
+#include "context/production.h"
+#include "mhl/manifest.h"
+
+/* Get the head of the MHL chain that was stored with the roll `what` ("camera/A001"). SL_E_MISSING:
+ * there is none. */
+sl_rc sl_vault_mhl_head(struct sl *sl, const struct sl_home_at *at, const char *what,
+                        struct sl_mhl_head *ret, struct sl_err *err);

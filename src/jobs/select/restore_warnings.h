@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Warnings that `restore` and `hand-over` print after reading footage.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Warn about keepers that were unreachable, lied or lacked data. */
+void sl_restored_tell(struct sl *sl, const struct sl_restored *r);
+/* The same, but `given_up` counts each keeper's missing shards that no repair can rebuild
+ * (REPAIR-12). */
+void sl_restore_warn_of_keepers(struct sl *sl, const struct sl_restored *r,
+                                const uint64_t given_up[SL_KEEPERS_MAX]);
+/* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
+void sl_restore_tell_replacements(struct sl *sl, const struct sl_restore *job,
+                                  const struct sl_journal *j);
