@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "api/clear_confirm.h"
-#include "api/report.h"
 #include "api/sibling_partitions.h"
 #include "base/message.h"
 #include "context/files.h"
@@ -20,6 +19,7 @@
 #include "home/state.h"
 #include "members/home_copies.h"
 #include "offload/proxies.h"
+#include "reporting/report.h"
 #include "transfer/spool.h"
 
 /* ---- what an offload goes to ---- */

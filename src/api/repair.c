@@ -6,13 +6,13 @@
 
 #include <stdio.h>
 
-#include "api/health.h"
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
 #include "journal/second_copy.h"
+#include "status/health.h"
 #include "transfer/findings.h"
 #include "transfer/upload.h"
 

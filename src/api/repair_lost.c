@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "api/health.h"
-#include "api/roll_lookup.h"
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
+#include "status/health.h"
+#include "status/roll_lookup.h"
 #include "transfer/findings.h"
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */

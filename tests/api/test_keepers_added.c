@@ -3,13 +3,13 @@
  * Keepers that the maker added or moved: taken up by another home when it reads the journal, kept
  * there, and left where they stand in another's way (DEED-15).
  */
-#include "api/keepers.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "fake/world.h"
 #include "format/control_bodies.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
+#include "keepers/keepers.h"
 
 static struct sl_home_at at(const struct world *w, const char *home)
 {

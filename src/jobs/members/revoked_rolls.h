@@ -15,7 +15,7 @@ sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, 
 void sl_revoked_warn(struct sl *sl, const struct sl_roll *roll);
 /* Prints a warning if the locker has such rolls. */
 void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker);
-/* Fills in a roll's fields for `status`, except what the keepers hold of it (api/holdings.c). */
+/* Fills in a roll's fields for `status`, except what the keepers hold of it (status/holdings.c). */
 void sl_status_roll_fill(struct sl_status_roll *to, const struct sl_journal *j,
                          const struct sl_roll *r);
 /* Does the same for a roll written with a revoked key. */

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds out which shards each keeper has, for status. A listing of 10 TB has 800,000 names, so a
+ * keeper that once listed everything that it should have is asked for just one arbitrary shard; the
+ * ledger records the date of that listing. A keeper that lacks this shard, or was never seen to be
+ * complete, is listed again.
+ */
+#pragma once
+
+#include "audit/health_survey.h"
+#include "keepers/keepers.h"
+
+/* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
+ * contents, and *survey with what it needs to know. With `all`, every keeper is listed, whatever is
+ * already known. *full gets a bit mask for each trusted roll, with bit i set if keeper i lists all
+ * of it. The caller clears *survey and *full, even after a failure. */
+sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
+                       struct sl_status *s, struct sl_survey *survey, struct sl_table *full,
+                       struct sl_err *err);
+
+/* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
+ * them again. */
+void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers);

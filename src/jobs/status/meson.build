@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+sources = files(
+  'check.c',
+  'health.c',
+  'holdings.c',
+  'roll_lookup.c',
+  'same_card.c',
+  'status.c',
+)
