@@ -84,13 +84,13 @@ same() { # compare the restored files with the card; ignore the added manifests 
 }
 
 film_comes_back() { # TRUSTEE TRUSTEE
-    as editor open camera --reason "editing"
+    as editor unlock camera --reason "editing"
     request=$(sed -n 's/^created request //p' said)
     as "$1" approve "$request" --yes
-    ends 6 editor open camera
+    ends 6 editor unlock camera
     echo "    one approval is not enough"
     as "$2" approve "$request" --yes
-    as editor open camera
+    as editor unlock camera
     as editor restore camera/A001 back
     sed -n "s/^safelight: \(keeper '[^']*' \(is unreachable\|lied\)\).*/    \1/p" said
     same

@@ -6,8 +6,9 @@ _safelight_verbs() {
 }
 
 _safelight_ways() { # PROGRAM VERB: what may stand behind the verb (new, accept, ...), from its usage
+    # The usage has the command's first name, also if VERB is its second name.
     "$1" help "$2" 2>/dev/null |
-        sed -n "s/^\\(usage: \\| \\{7\\}\\)safelight $2 \\([a-z][a-z-]*\\)\\( .*\\)\\{0,1\\}\$/\\2/p"
+        sed -n "s/^\\(usage: \\| \\{7\\}\\)safelight [a-z-]* \\([a-z][a-z-]*\\)\\( .*\\)\\{0,1\\}\$/\\2/p"
 }
 
 _safelight_options() { # PROGRAM [VERB]: long options of the page, with = where one takes a word

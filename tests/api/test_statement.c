@@ -87,10 +87,10 @@ static void a_statement__is_opened_by_its_trustees_alone(void)
     CHECK_EQ(tell(&c, "maker", "trustees"), SL_OK);
     list(&c, CREW_EDITOR, &h);          /* who reads `sound` */
     CHECK(h.count == 0 && h.shut == 2); /* a text, and what says of its file */
-    const char *said = strstr(c.w.heard, "safelight open text-");
+    const char *said = strstr(c.w.heard, "safelight unlock text-");
     CHECK(said != NULL);
     if (said != NULL)
-        (void)sscanf(said, "safelight open %31s", name);
+        (void)sscanf(said, "safelight unlock %31s", name);
     const struct sl_open open = { .locker = name, .reason = "she is on television" };
     CHECK_EQ(crew_open_as(&c, NULL, CREW_EDITOR, &open, NULL), SL_OK);
     CHECK_EQ(crew_answer(&c, NULL, "t1", true), SL_OK);

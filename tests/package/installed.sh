@@ -46,7 +46,7 @@ that "package__brings_pages_completion_entry_and_unit" brought
 writes_pages() {
     safelight trustee page --out safelight.html && grep -q libsodium safelight.html &&
         safelight --home ana person new --name Ana --out ana.card --no-passphrase &&
-        safelight --home ana voice --mine --out paper && grep -q libsodium paper/voice.html
+        safelight --home ana signers --mine --out paper && grep -q libsodium paper/voice.html
 }
 that "package__has_both_pages_for_browsers" writes_pages
 writes_app() {

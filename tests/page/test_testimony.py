@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Somebody tells what happened, in tell.html as `safelight record page` wrote it: stock age and tar
+"""Somebody tells what happened, in tell.html as `testimony page` wrote it: stock age and tar
 open what comes of it. What was typed is in no file of the browser's profile, and the page asks
 nobody anything. Prints TAP.
 
@@ -273,8 +273,8 @@ class Abroad:
 
 
 def is_written_by_the_program(_: Person, keys: Keys) -> Iterator[str]:
-    """`record page` fills in the recipient of the locker that was named; else of the only one, or
-    of the one that most have for this."""
+    """`testimony page` fills in the recipient of the locker that was named; else of the only one,
+    or of the one that most have for this."""
     friend = Abroad(keys.top)
     for film, lockers, wanted in (("one", ["sound"], "sound"),
                                   ("two", ["camera", "notes"], "notes"),

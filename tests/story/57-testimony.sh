@@ -238,7 +238,7 @@ that "a_statement_for_trustees__in_march,_after_a_yes" said_before
 that "  dated_while_nobody_reads_it" says "testimonies timestamped: 1" as maker record date
 exec 9>&-
 that "  nor_does_the_editor" says "and the trustees can unlock it" as ed record list
-statement=$(as ed record list 2>&1 | sed -n 's/.*safelight open \(text-[0-9a-f]*\).*/\1/p')
+statement=$(as ed record list 2>&1 | sed -n 's/.*safelight unlock \(text-[0-9a-f]*\).*/\1/p')
 opened() {
     as ed open "$statement" --reason "she denies it on television" &&
         id=$(as ana --json requests | sed 's/.*"request":"\([0-9a-f]*\)".*/\1/') &&

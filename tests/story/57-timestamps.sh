@@ -69,7 +69,8 @@ that "a_production__with_four_homes" begins
 defaults() { # no authority is asked
     found=0
     while read -r url root; do
-        grep -qaF "$url" "$SAFELIGHT" && grep -qF "$url" "$SL_SOURCE/docs/man/safelight-record.1" ||
+        grep -qaF "$url" "$SAFELIGHT" &&
+            grep -qF "$url" "$SL_SOURCE/docs/man/safelight-testimony.1" ||
             return 1
         [ ! -e "/usr/share/ca-certificates/mozilla/$root.crt" ] || found=$((found + 1))
     done <<'END'

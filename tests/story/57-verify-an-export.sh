@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: exports for a court and for a fund verify, with `record verify` and with
+# Goal of this test: exports for a court and for a fund verify, with `testimony verify` and with
 # check.sh. After an alteration neither passes them, and both print the same lines.
 # altered_exports.py makes the alterations.
 . "$SL_SOURCE/tests/story/tap.sh"

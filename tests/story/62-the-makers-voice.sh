@@ -112,7 +112,7 @@ mv keepers away
 that "approve__by_hand_wants_its_number" fails 2 ".2.sig" as bo approve --in letter.txt \
     --out letter.9.sig --yes
 that "approve__by_hand_writes_the_signature" as bo approve --in letter.txt --out letter.2.sig --yes
-that "approve__of_who_saw_no_voice" fails 2 "voice --in" as dee approve --in letter.txt \
+that "approve__of_who_saw_no_voice" fails 2 "signers --in" as dee approve --in letter.txt \
     --out letter.4.sig --yes
 that "voice__by_hand" says "is stored in this key folder" as dee voice --in filed/VOICE.txt --yes
 that "approve__goes_then" as dee approve --in letter.txt --out letter.4.sig --yes

@@ -171,7 +171,7 @@ that "approve__knows_the_number_without_any_keeper" by_hand
 that "refuse__counts_nothing" as cy refuse "$request"
 sign "Mohamad Karimi" "mk@example.org" >in/again.txt
 that "names__of_50_may_be_opened" fails 0 "50 names; that is enough" count in
-that "names__are_not_read_before_the_trustees_say_so" fails 5 "safelight open" names in --list
+that "names__are_not_read_before_the_trustees_say_so" fails 5 "safelight unlock" names in --list
 request=$(as maker --json open names --again --reason "50 are here" >.asked && field request .asked)
 for who in ana bo; do
     that "${who}__counts_and_opens" as "$who" approve "$request" --yes --names in

@@ -40,22 +40,22 @@ for reader in ana bo cy; do
 done
 reader=friend
 if [ -e "$SL_SOURCE/build-page/tell.html" ]; then
-    that "record_page__writes_the_page" types "record page .*"
+    that "record_page__writes_the_page" types "testimony page .*"
 fi
 that "kit__writes_a_kit" types "kit notes .*" spare.kit "spare.kit --new-no-passphrase"
-that "open__asks_the_trustees" types "open notes --reason .*"
+that "open__asks_the_trustees" types "unlock notes --reason .*"
 request=$(grep -oE '[0-9a-f]{8,}' .heard | head -n 1)
 for reader in ana bo; do
     that "  and_${reader}_approves" types "approve ID" ID "$request"
 done
 reader=friend
-that "  and_the_locker_opens" types "open notes"
+that "  and_the_locker_opens" types "unlock notes"
 head -c 7000 /dev/urandom >friend/memo.ogg
 echo 'They came at six.' >typed.txt
-that "record_add__takes_a_voice_message" types "record add memo.ogg"
-that "  and_a_text_with_the_kit" types "record add --kit spare.kit" '$' " <$work/typed.txt"
+that "record_add__takes_a_voice_message" types "testimony add memo.ogg"
+that "  and_a_text_with_the_kit" types "testimony add --kit spare.kit" '$' " <$work/typed.txt"
 id=$(grep -oE '[0-9a-f]{12}' .heard | head -n 1)
-that "record_list__shows_the_text" types "record list"
+that "record_list__shows_the_text" types "testimony list"
 that "  to_the_friend" hears "$id"
 
 # --- input that could be misread
@@ -90,7 +90,7 @@ that "  but_not_the_same_value_twice" sorts --act raid --act raid
 # --- the rest of the page
 on_the_page() { grep -qx "safelight $1" .commands; }
 answered() { # a lunar date, declined and converted; two acts, then one
-    on_the_page "record sort ID" &&
+    on_the_page "testimony sort ID" &&
         friend_answers "$lunar" no 2026-05-14 '?' 3,16 6 Setareh Searched. 1 3 -- \
             record sort "$id" && has date 2026-05-14 && has act raid
 }
@@ -101,13 +101,14 @@ python3 "$SL_SOURCE/tests/servers/timestamp_authority.py" "$work/tsa" berg tal \
 exec 9>.hold
 dates() {
     for _ in $(seq 1200); do [ -e tsa/authorities ] || sleep 0.1; done
-    cp tsa/authorities friend/.local/share/safelight/ && types "record date"
+    cp tsa/authorities friend/.local/share/safelight/ && types "testimony date"
 }
 that "record_date__dates_it" dates
 exec 9>&-
-that "record_export__for_a_fund" types "record export --for fund --out for-the-fund"
+that "record_export__for_a_fund" types "testimony export --for fund --out for-the-fund"
 that "  has_the_summary" grep -q Searched. friend/for-the-fund/index.html
-that "record_export__for_a_lawyer" types "record export --for court --to claire.card --out case.age"
+that "record_export__for_a_lawyer" \
+    types "testimony export --for court --to claire.card --out case.age"
 lawyer_reads() {
     "$SAFELIGHT" unseal -i homes/ed/identity.txt friend/case.age -o case.tar &&
         tar -xf case.tar index.html && grep -q Searched. index.html && grep -q "at six" index.html

@@ -52,10 +52,10 @@ before=$(objects)
 that "seized__wants_a_known_name" fails 3 "person list" as maker seized nobody
 that "seized__wants_a_known_locker" fails 3 "nothing" as maker seized ed --locker nothing
 that "seized__is_for_the_administrator" fails 5 "only the administrator" as fay seized ed
-that "seized__leaves_a_trustee_to_a_vote" fails 5 "safelight order trustees" as maker seized ana
-that "seized__leaves_the_administrator_to_a_vote" fails 5 "safelight order maker" \
+that "seized__leaves_a_trustee_to_a_vote" fails 5 "safelight motion trustees" as maker seized ana
+that "seized__leaves_the_administrator_to_a_vote" fails 5 "safelight motion maker" \
     as maker seized maker
-that "seized__gives_that_advice_to_any_member" fails 5 "safelight order maker" as fay seized maker
+that "seized__gives_that_advice_to_any_member" fails 5 "safelight motion maker" as fay seized maker
 that "seized__replaces_no_locker_for_a_kit" fails 2 "--instead-of camera" \
     as maker seized "$old" --locker camera
 that "dry_run__names_every_locker" reports 0 lockers "locker state certain" \
@@ -77,7 +77,7 @@ that "seized__creates_nothing_twice" is "$(objects)" "$before"
 that "dry_run__knows_the_replacement" reports 0 lockers "replacement state" \
     "camera-2 replaced, sound-2 replaced" maker seized ed --dry-run
 that "printed_commands__make_kits" pasted maker " kit camera " --new-no-passphrase
-that "printed_command__asks_for_the_locker" pasted fay " open camera-2 " "--out request.txt"
+that "printed_command__asks_for_the_locker" pasted fay " unlock camera-2 " "--out request.txt"
 that "old_kit__goes_on_working" shoots "$old.kit" A002
 that "new_kit__takes_the_same_command" shoots "$old-3.kit" A003
 
@@ -143,7 +143,7 @@ exits 5 "second_thief__reads_no_new_card" as fay restore camera-3/A005 stolen
 that "seized__only_revokes_a_kit" reports 0 lockers locker "" maker seized "$old-4"
 that "  and_says_so" is "$(field role .json) $(field revoked .json)" "kit true"
 that "trustees__appoint_another" appoint reza ana bo
-that "seized__waits_for_settle" fails 5 "order settle" as reza seized maker
+that "seized__waits_for_settle" fails 5 "motion settle" as reza seized maker
 that "settle__names_the_next_commands" fails 0 "locker new --instead-of" \
     as reza order settle --undo 0
 that "seized__replaces_what_the_administrator_read" reports 0 lockers "locker replacement" \

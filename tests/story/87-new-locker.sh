@@ -128,7 +128,7 @@ that "new__waits_for_another_run" fails 6 "another command is creating a locker"
 that "seized__does_too" fails 6 "another command is creating a locker" \
     flock homes/maker "$SAFELIGHT" --home homes/maker seized ed
 waits_for_keepers trustees
-that "the_creator__cannot_read_it" fails 5 "open camera-2" as maker restore camera-2/A002 x
+that "the_creator__cannot_read_it" fails 5 "unlock camera-2" as maker restore camera-2/A002 x
 that "the_old_home__reads_none_of_it" seized_home_reads_nothing
 that "ls__names_the_locked_replacement" fails 0 "in its replacement 'camera-2'" as ed ls camera
 that "a_pattern__names_the_locked_replacement" \

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: everything that `record verify` decodes. The input is taken as a path, a page of
+ * Fuzz target: everything that `testimony verify` decodes. The input is taken as a path, a page of
  * dates, a proof with and without an entry at its end, and an authority's reply.
  */
 #include <stdlib.h>
