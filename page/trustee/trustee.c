@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Accepts invitations and answers unlock requests in safelight.html. The steps are those of
- * join/accept.c and requests/trustee_requests.c. The page has no journal, so it knows only the
+ * join/accept.c and requests/answer.c. The page has no journal, so it knows only the
  * invitation and the LOCKER text.
  */
 #include "trustee/trustee.h"

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
-  'trustee_requests.c',
+  'answer.c',
+  'list.c',
+  'read.c',
 )
