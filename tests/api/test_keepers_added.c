@@ -9,7 +9,7 @@
 #include "format/control_bodies.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
-#include "keepers/keepers.h"
+#include "keepers/raids.h"
 
 static struct sl_home_at at(const struct world *w, const char *home)
 {

@@ -17,7 +17,7 @@
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "keeper/keeper.h"
-#include "keepers/keepers.h"
+#include "keepers/fill.h"
 #include "members/person_list.h"
 #include "members/resume.h"
 

@@ -9,7 +9,7 @@
 #include "context/credentials.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
-#include "keepers/keepers.h"
+#include "keepers/credentials.h"
 #include "members/stale_credentials.h"
 #include "transfer/timeouts.h"
 

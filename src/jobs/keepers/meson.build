@@ -3,8 +3,12 @@ sources = files(
   'add.c',
   'choose.c',
   'credentials.c',
-  'keepers.c',
+  'fill.c',
+  'list.c',
+  'lost.c',
   'move.c',
+  'raids.c',
   'send.c',
+  'test_access.c',
   'try.c',
 )

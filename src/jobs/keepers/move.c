@@ -15,7 +15,7 @@
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "keeper/keeper.h"
-#include "keepers/keepers.h"
+#include "keepers/credentials.h"
 #include "members/person_list.h"
 #include "members/stale_credentials.h"
 

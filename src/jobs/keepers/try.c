@@ -8,9 +8,10 @@
 
 #include "base/message.h"
 #include "context/credentials.h"
+#include "context/production.h"
 #include "format/field_writer.h"
+#include "keeper/keeper.h"
 #include "keeper/server_test.h"
-#include "keepers/keepers.h"
 #include "text/text.h"
 #include "transfer/timeouts.h"
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "keepers/list.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 #include "transfer/handle_pool.h"

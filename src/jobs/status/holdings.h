@@ -8,7 +8,8 @@
 #pragma once
 
 #include "audit/health_survey.h"
-#include "keepers/keepers.h"
+#include "context/production.h"
+#include "keeper/keeper.h"
 
 /* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
  * contents, and *survey with what it needs to know. With `all`, every keeper is listed, whatever is

@@ -18,6 +18,8 @@
 #include "journal/later_lockers.h"
 #include "journal/motions.h"
 #include "journal/remembered.h"
+#include "keepers/list.h"
+#include "keepers/raids.h"
 #include "members/home_copies.h"
 #include "members/old_kits.h"
 #include "members/revoked_rolls.h"

@@ -3,7 +3,7 @@
  * The checklist's keepers: their addresses and credentials, what a raid would take of them, and how
  * many are to restore the film.
  */
-#include "keepers/keepers.h"
+#include "keepers/raids.h"
 
 #include <stdio.h>
 #include <stdlib.h>
