@@ -238,13 +238,16 @@ sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s,
                              struct sl_err *err);
 /* Processes an entry of this session. It is new, a duplicate, or proof that the session signed two
- * entries with one number (load.c). */
+ * entries with one number (load_entries.c). */
 sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
                             struct sl_err *err);
 /* Reads up to `most` unidentified stored entries from keepers `first` to `last` - 1, taking one
  * from each in turn. */
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
                      const struct sl_reporter *voice, struct sl_err *err);
+/* Reads one copy of each unknown entry, asking one keeper after another. */
+sl_rc sl_journal_fetch_each_once(struct sl_journal *j, const struct sl_reporter *voice,
+                                 struct sl_err *err);
 struct loading_session sl_session_loading(const struct sl_journal *j, size_t session);
 /* sl_journal_sort_entries() sorts newly added entries into told->by_session, and
  * sl_journal_sorted() returns one of its rows. */
@@ -278,7 +281,7 @@ sl_rc sl_journal_ahead(struct sl_journal *j, const struct entry_request *errands
                        slip_taken *take, const struct sl_reporter *voice, struct sl_err *err);
 size_t sl_journal_hands(const struct sl_journal *j); /* number of keepers contacted at once */
 
-/* Decrypts a fetched entry with the journal key, overwriting *plain. */
+/* Decrypts a fetched entry with the journal key, overwriting *plain (decrypt_entry.c). */
 sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
                            struct opened_slip *ret, struct sl_err *err);
 /* Fetches and decrypts one stored entry. SL_E_SYSTEM means that local memory ran out, and is never
@@ -448,6 +451,10 @@ sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice
 void sl_journal_doubt(struct sl_journal *j, const struct sl_seen *before);
 sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, struct sl_seen *ret,
                          struct sl_err *err);
+
+/* Records which keepers hold each entry, and counts each keeper's missing, altered and unrecognised
+ * entries. Call it after sl_journal_judge() (compare_keepers.c). */
+sl_rc sl_journal_compare_keepers(struct sl_journal *j, struct sl_err *err);
 
 /* Counts a keeper as behind, not at fault, for members' and trustees' entries that reached only
  * other keepers. Call it after keepers are compared (replicate.c). */
