@@ -261,6 +261,9 @@ bool sl_plan_stays(const struct restore *r, const struct plan_line *l);
 /* plan_join.c: adds the parts after *part to the plan, and sets *part to the last one added. */
 sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err);
 
+/* plan_wanted.c: marks the lines whose data must be fetched, and creates the requested folders. */
+sl_rc sl_plan_mark_wanted(struct restore *r, struct sl_err *err);
+
 /* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
 sl_rc sl_plan_route(struct restore *r, struct sl_err *err);
@@ -269,12 +272,16 @@ sl_rc sl_plan_route(struct restore *r, struct sl_err *err);
 sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_stop *ret,
                    struct sl_err *err);
 
-/* restore.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be cleared even
+/* setup.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be cleared even
  * after a failure. `eager`: shards will be fetched. */
 sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_restored *ret,
                          struct restore **out, struct sl_err *err);
 void sl_restore_clear(struct restore **owner);
 #define AUTO_RESTORE __attribute__((cleanup(sl_restore_clear))) struct restore
+/* Frees the open files of the current plan. */
+void sl_restore_drop_open_files(struct restore *r);
+
+/* pipeline.c */
 /* Waits until fewer than `count` packs before this stop are in progress. SL_E_CANCELLED: the
  * pipeline failed meanwhile. */
 sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_line *line,
@@ -286,6 +293,20 @@ sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t cou
                     struct sl_err *err);
 /* Records that the last stage has finished the next pack. */
 void sl_restore_land(struct restore *r);
+
+/* keeper_reports.c */
+/* Starts to count the roll's shards that each keeper does not list; later calls do nothing. The
+ * count uses the journal's keeper handles, so wait for it before fetching an entry. */
+sl_rc sl_restore_start_shard_count(struct restore *r, struct sl_err *err);
+void sl_restore_await_shard_count(struct restore *r);
+/* Copies the journal's findings about each keeper into the report. */
+void sl_restore_report_entries(struct restore *r);
+/* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
+void sl_restore_report_shards(struct restore *r);
+
+/* same_name_rolls.c: `wanted` means that files are missing here, which makes the message a
+ * warning. */
+void sl_restore_report_same_name(const struct restore *r, bool wanted);
 
 /* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs. *rooms is
  * the number of shard buffers. */
@@ -375,6 +396,9 @@ int sl_beneath_open(const struct restore *r, int dir, const char *path, int flag
 /* Returns the open parent folder of `path`, valid until another is requested, or -1 with errno.
  * `make` creates missing folders. *name points to the last component of `path`. */
 int sl_dest_parent(struct restore *r, const char *path, bool make, const char **name);
+
+/* dest_space.c: returns SL_E_SYSTEM if the requested files do not fit at the destination. */
+sl_rc sl_dest_check_space(struct restore *r, struct sl_err *err);
 
 /* dest_folders.c */
 sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *path,
