@@ -8,8 +8,10 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "cli/clear_prompt.h"
 #include "cli/cmd.h"
 #include "cli/find_card.h"
+#include "cli/offload_json.h"
 #include "cli/offload_support.h"
 #include "cli/unplug_prompt.h"
 
@@ -97,70 +99,6 @@ static const char HELP[] = gettext_noop(
 const char *sl_cli_offload_page(void)
 {
     return _(HELP);
-}
-
-static void write_counts(struct sl_json_pen *pen, const struct sl_verdict *v)
-{
-    sl_json_u64(pen, "keepers", v->keepers);
-    sl_cli_pen_say(pen, "card_type", v->card_type);
-    sl_json_u64(pen, "clips", v->clips);
-    sl_json_u64(pen, "files", v->files);
-    sl_json_u64(pen, "folders", v->folders);
-    sl_json_u64(pen, "bytes", v->bytes);
-    sl_json_u64(pen, "packs", v->packs);
-    sl_json_u64(pen, "parts", v->parts);
-    sl_json_u64(pen, "resumed_bytes", v->resumed_bytes);
-    sl_json_u64(pen, "referred_files", v->referred_files);
-    sl_json_u64(pen, "referred_bytes", v->referred_bytes);
-    sl_json_u64(pen, "elapsed_ms", v->elapsed_ms);
-}
-
-/* The names are those of `safelight mhl`. */
-static void write_mhl(struct sl_json_pen *pen, const struct sl_verdict_mhl *m)
-{
-    sl_json_object(pen, "mhl");
-    sl_json_u64(pen, "histories", m->histories);
-    sl_json_u64(pen, "generations", m->generations);
-    sl_json_u64(pen, "lists", m->lists);
-    sl_json_u64(pen, "agreed", m->agreed);
-    sl_json_u64(pen, "existed", m->existed);
-    sl_json_u64(pen, "altered", m->altered);
-    sl_json_u64(pen, "missing", m->missing);
-    sl_json_u64(pen, "moved", m->moved);
-    sl_json_u64(pen, "new", m->fresh);
-    sl_json_u64(pen, "uncompared", m->uncompared);
-    sl_json_u64(pen, "folders_altered", m->folders_altered);
-    sl_json_u64(pen, "faults", m->faults);
-    sl_json_end(pen);
-}
-
-static void write_cleared(struct sl_json_pen *pen, const struct sl_cleared *c)
-{
-    if (c->end == SL_CLEARED_NOT)
-        return;
-    sl_json_bool(pen, "cleared", c->end == SL_CLEARED_ALL);
-    if (c->end == SL_CLEARED_ALL)
-        return;
-    sl_json_word(pen, "clear_kind", c->kind);
-    sl_cli_pen_say(pen, "clear_error", c->text);
-}
-
-/* Where it came to no verdict: why, as far as there is a word for it. */
-static void write_json(struct sl_json_pen *pen, const struct sl_verdict *v,
-                       const struct sl_unplugged *unplugged, const struct sl_err *outcome)
-{
-    if (v->sentence[0] == '\0' && outcome->kind[0] != '\0') {
-        sl_json_array(pen, "reason_kinds");
-        sl_json_word(pen, NULL, outcome->kind);
-        sl_json_end(pen);
-    }
-    if (v->sentence[0] == '\0') /* else it did, also where somebody stopped it then */
-        return;
-    sl_cli_pen_verdict(pen, v, unplugged);
-    sl_json_bool(pen, "dry_run", v->left_out);
-    write_counts(pen, v);
-    write_mhl(pen, &v->mhl);
-    write_cleared(pen, &v->cleared);
 }
 
 static void print(struct sl_cli_out *o, const struct sl_verdict *v)
@@ -258,83 +196,6 @@ static void order(const struct queue *q)
     sl_cli_order(&q->cli->out, &all);
 }
 
-static void write_one(struct sl_json_pen *pen, const struct sl_queued *card,
-                      const struct sl_verdict *v, const struct sl_unplugged *unplugged,
-                      const struct sl_err *outcome)
-{
-    sl_json_object(pen, NULL);
-    sl_cli_pen_name(pen, "card", "card64", card->card);
-    sl_cli_pen_say(pen, "roll", card->roll);
-    write_json(pen, v, unplugged, outcome);
-    sl_json_i64(pen, "exit", sl_cli_exit_code(outcome->rc));
-    sl_json_word(pen, "code", sl_cli_code_word(outcome->rc));
-    if (outcome->rc != SL_OK)
-        sl_cli_pen_say(pen, "error", outcome->text);
-    sl_json_end(pen);
-}
-
-/* ---- clearing ---- */
-
-static void print_cleared(struct sl_cli_out *o, const struct sl_cleared *c)
-{
-    if (c->end == SL_CLEARED_REFUSED)
-        sl_cli_sentence(o, _("  not overwritten: %s\n"), c->text);
-    if (c->end == SL_CLEARED_ALL)
-        sl_cli_sentence(o, "%s",
-                        _("  overwritten: no software can recover anything from this card, but a "
-                          "laboratory that takes it apart may find traces\n"
-                          "  format it in the camera now, and shoot something harmless\n"));
-}
-
-static void explain_clear(struct sl_cli_out *o, const struct sl_clear_about *a)
-{
-    const struct sl_cli_shown card = sl_cli_show(a->card);
-
-    if (a->roll == NULL)
-        sl_cli_explain(
-            o,
-            _("\n"
-              "no clip is left on card '%s', but footage can still be recovered from it\n"),
-            card.text);
-    else
-        sl_cli_explain(o,
-                       a->offered
-                           ? _("\n"
-                               "roll %s is safe; its card '%s' can now be overwritten with zeros, "
-                               "so that nothing can be recovered from it\n")
-                           : _("\n"
-                               "as soon as roll %s is safe, its card '%s' will be overwritten with "
-                               "zeros, so that nothing can be recovered from it\n"),
-                       a->roll, card.text);
-    sl_cli_explain(o,
-                   _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
-                     "  all %s will be overwritten: about %u to %u minutes\n"),
-                   a->maker, (unsigned long long)a->clips, sl_amount_of(a->bytes).text,
-                   a->least_min, a->most_min);
-}
-
-/* Whoever typed --clear and cannot be asked has said yes. Not so of a card without clips: no
- * offload tells what was deleted there. */
-static sl_rc ask_clear(void *who, const struct sl_clear_about *a, bool *yes, struct sl_err *err)
-{
-    struct sl_cli *c = who;
-    char typed[SL_CLI_TYPED];
-
-    sl_cli_bar_off(&c->out);
-    explain_clear(&c->out, a);
-    *yes = true;
-    if (a->roll == NULL && !sl_cli_can_ask(&c->out))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("overwriting this card must be confirmed at a terminal"));
-    if (!a->offered)
-        return sl_cli_want_yes(c, _("overwrite the card? (type yes) "), _("nothing was done"), err);
-    SL_TRY(sl_cli_question(c,
-                           _("overwrite the card? Type yes, or press Enter to leave it unchanged"),
-                           "-", NULL, NULL, typed, err));
-    *yes = sl_cli_yes_of(typed) == SL_CLI_YES;
-    return SL_OK;
-}
-
 /* Several cards: each gets its order as soon as it is there, and once more at the end. */
 static void print_card(const struct queue *q, size_t i)
 {
@@ -363,11 +224,11 @@ static sl_rc tell(void *who, const struct sl_queued *card, const struct sl_verdi
         print_card(q, q->told - 1);
     if (over)
         print(o, v);
-    print_cleared(o, &v->cleared);
+    sl_cli_clear_print_result(o, &v->cleared);
     if (q->count > 1)
-        write_one(pen, card, v, &q->unplugged, outcome);
+        sl_cli_offload_json_card(pen, card, v, &q->unplugged, outcome);
     else
-        write_json(pen, v, &q->unplugged, outcome);
+        sl_cli_offload_json_result(pen, v, &q->unplugged, outcome);
     if (q->count > 1 && !over)
         sl_cli_say_error(o, outcome);
     (void)sl_cli_flush(o, NULL); /* whoever waits for this card need not wait for the next */
@@ -618,13 +479,13 @@ static sl_rc clear_rest(struct sl_cli *c, const char *card, struct sl_err *err)
 
     sl_verdict_line_add(&order, card, false);
     sl_cli_order(&c->out, &order);
-    sl_rc rc = sl_clear_rest(c->sl, card, ask_clear, c, &cleared, err);
+    sl_rc rc = sl_clear_rest(c->sl, card, sl_cli_clear_ask, c, &cleared, err);
     sl_cli_bar_off(&c->out);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "offload");
     sl_cli_pen_name(pen, "card", "card64", card);
-    write_cleared(pen, &cleared);
+    sl_cli_offload_json_cleared(pen, &cleared);
     SL_TRY(rc);
-    print_cleared(&c->out, &cleared);
+    sl_cli_clear_print_result(&c->out, &cleared);
     sl_verdict_line_add(&ended, card, true);
     sl_cli_order(&c->out, &ended);
     return SL_OK;
@@ -644,7 +505,7 @@ sl_rc sl_cli_offload(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_fits(job.clear, !job.proxies, "--clear", "--proxies", err));
     SL_TRY(sl_cli_fits(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
     if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies)) /* they are made from the card */
-        job.clear_ask = ask_clear;
+        job.clear_ask = sl_cli_clear_ask;
     if (optind == c->argc && w.roll_count < 2 && sl_cli_can_ask(&c->out))
         return offload_found(c, &job, &w, err);
     SL_TRY(sl_cli_all_words(c, "CARD", &w.cards, &w.card_count, err));

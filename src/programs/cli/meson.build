@@ -18,6 +18,7 @@ build_c = vcs_tag(
 sources = files(
   'approve_refuse.c',
   'args.c',
+  'clear_prompt.c',
   'cmd_acks.c',
   'cmd_app.c',
   'cmd_approve.c',
@@ -80,6 +81,7 @@ sources = files(
   'language.c',
   'letter_names.c',
   'member_list.c',
+  'offload_json.c',
   'offload_support.c',
   'only_key_warning.c',
   'output.c',
