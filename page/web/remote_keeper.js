@@ -24,7 +24,7 @@
  * @property {Told} [failed] the answer that the next screen explains
  */
 
-const KEY_FILE_BYTES = 8192; // FILE_READ_MAX in credentials.c
+const KEY_FILE_BYTES = 8192; // FILE_READ_MAX in credentials_parse.c
 
 /** @param {string | Blob} text */
 function piped(text) {

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'credentials.c',
+  'credentials_parse.c',
   'dir.c',
   'dir_find.c',
   'dir_list.c',
