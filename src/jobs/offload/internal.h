@@ -332,6 +332,17 @@ sl_rc sl_account_begin(struct offload *o, struct sl_err *err);
 void sl_account_end(struct offload *o);
 /* Queues a part to wait for the delivery of its shards. `gate` must be locked. */
 void sl_account_line_up(struct offload *o, struct part_plan *p);
+/* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
+ * neither. */
+sl_rc sl_account_settle(struct offload *o, struct sl_err *err);
+/* Waits until every closed part is written as an entry. */
+sl_rc sl_account_finish(struct offload *o, struct sl_err *err);
+/* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
+sl_rc sl_offload_send_entry(struct offload *o, struct sl_entry_out *entry, struct sl_err *err);
+/* Frees every part that was not written as an entry. Call this after the pipeline has stopped. */
+void sl_offload_drop_plans(struct offload *o);
+
+/* spooled_objects.c */
 /* Records an object that went into the spool. `gate` must be locked, unless the upload queues have
  * not started. */
 sl_rc sl_account_owe(struct offload *o, const struct sl_id *keeper, const struct sl_object *name,
@@ -342,11 +353,8 @@ sl_rc sl_account_recall(struct offload *o, struct sl_err *err);
 /* Marks a keeper as not holding the whole roll if one of its spooled objects is neither in the
  * spool nor known to have been delivered. */
 void sl_account_miss(struct offload *o);
-/* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
- * neither. */
-sl_rc sl_account_settle(struct offload *o, struct sl_err *err);
-/* Waits until every closed part is written as an entry. */
-sl_rc sl_account_finish(struct offload *o, struct sl_err *err);
+/* Warns if the spool is on a RAM disk, the first time that data has to wait there. */
+void sl_offload_warn_of_spool(struct offload *o);
 
 /* progress.c */
 void sl_offload_show(struct offload *o);
@@ -364,10 +372,9 @@ void sl_show_referred(struct offload *o, uint64_t bytes, bool file);
  * continue. Returns SL_E_CANCELLED. */
 sl_rc sl_offload_stopped(const struct offload *o, struct sl_err *err);
 
-/* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
-sl_rc sl_offload_send_entry(struct offload *o, struct sl_entry_out *entry, struct sl_err *err);
-/* Frees every part that was not written as an entry. Call this after the pipeline has stopped. */
-void sl_offload_drop_plans(struct offload *o);
+/* write_entries.c */
+/* Writes a delivered part as an entry, and advances the resume state past it. */
+sl_rc sl_offload_write_part(struct offload *o, struct part_plan *p, struct sl_err *err);
 /* Writes this machine's findings about the roll as a verdict entry. Call this after confirming that
  * the card is unchanged. */
 void sl_offload_say_verdict(struct offload *o);

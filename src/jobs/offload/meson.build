@@ -29,8 +29,10 @@ sources = files(
   'resume_keepers.c',
   'reuse.c',
   'send.c',
+  'spooled_objects.c',
   'thumbnails.c',
   'unplug.c',
   'unplug_steps.c',
   'unreadable.c',
+  'write_entries.c',
 )

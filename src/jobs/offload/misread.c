@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides when an offload marks a roll as misread (MISREAD-2). delivery.c writes the entry.
+ * Decides when an offload marks a roll as misread (MISREAD-2). write_entries.c writes the entry.
  */
 #include <string.h>
 

@@ -7,7 +7,8 @@
  *   seal    encrypts the pack to its locker; computes parity slices and tags  encrypt.c
  *   check   decodes k shards, decrypts, compares with a second read           check.c
  *   send    queues each shard: uploaded and verified, or kept in the spool    send.c
- *           writes parts as entries, saved locally before they are sent       delivery.c
+ *           waits until all shards of a part are delivered                    delivery.c
+ *           writes parts as entries, saved locally before they are sent       write_entries.c
  *
  * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
  * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
