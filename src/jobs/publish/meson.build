@@ -26,6 +26,7 @@ sources = [app_page_text] + files(
   'signers_create.c',
   'signers_handover.c',
   'signers_successor.c',
+  'text_request.c',
   'trustee_page.c',
   'trustee_texts.c',
 )
