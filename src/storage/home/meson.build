@@ -25,6 +25,7 @@ sources = files(
   'state.c',
   'state_format.c',
   'state_after_verdict.c',
+  'state_search.c',
   'swap.c',
   'vault.c',
   'work_factor.c',

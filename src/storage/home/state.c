@@ -19,10 +19,8 @@
 #include "crypto/aead.h"
 #include "home/state_slot.h"
 
-#define FRONT_BYTES (MARK_BYTES + STATE_PLAIN_BYTES + SL_AEAD_TAG_BYTES)
-#define FILE_ROOM   (FRONT_BYTES + SL_KEEPERS_MAX * SL_SLIP_BYTES)
-#define OWED_ROOM   (512u << 20)
-#define LOCK_TRIES  16u
+#define OWED_ROOM  (512u << 20)
+#define LOCK_TRIES 16u
 
 static const uint8_t MAGIC[MAGIC_BYTES] = { 'S', 'L', 'S', 'T', 'A', 'T', 'E', '1' };
 
@@ -51,7 +49,7 @@ void sl_state_place_free(struct sl_state_place *p)
 
 /* The first half of a name is of the roll and the state key alone, so that a roll can be forgotten
  * without its card. Who has the state key can try names of rolls on it, and nothing else. */
-static void name_roll(const struct sl_state_key *key, const char *roll, char ret[ROLL_HEX])
+void sl_state_name_prefix(const struct sl_state_key *key, const char *roll, char ret[ROLL_HEX])
 {
     uint8_t info[32 + SL_ALIAS_MAX + 1] = "safelight/1 state of roll", tag[ROLL_BYTES];
     size_t front = strlen((const char *)info) + 1, len = strnlen(roll, SL_ALIAS_MAX);
@@ -79,7 +77,7 @@ static sl_rc name_place(struct sl_state_place *p, const struct sl_id *locker, co
                    sl_buf_view(&info), name.bytes, sizeof name.bytes);
     char hex[SL_FOLDER_TEXT], front[ROLL_HEX];
     sl_id_text(&name, hex);
-    name_roll(&p->key, roll, front);
+    sl_state_name_prefix(&p->key, roll, front);
     (void)snprintf(p->file, sizeof p->file, "%s-%s.state", front, hex);
     (void)snprintf(p->lock_file, sizeof p->lock_file, "%s-%s.lock", front, hex);
     (void)snprintf(p->retired_file, sizeof p->retired_file, "%s" STATE_RETIRED, hex);
@@ -87,8 +85,8 @@ static sl_rc name_place(struct sl_state_place *p, const struct sl_id *locker, co
 }
 
 /* So that a state that does not open without its card can be held against a roll of the journal. */
-static void tag_roll(const struct sl_state_key *key, const struct sl_id *roll,
-                     uint8_t ret[OWN_BYTES])
+void sl_state_roll_tag(const struct sl_state_key *key, const struct sl_id *roll,
+                       uint8_t ret[OWN_BYTES])
 {
     uint8_t info[32 + SL_ID_BYTES] = "safelight/1 roll of a state";
 
@@ -114,7 +112,8 @@ static sl_rc keyed(const struct sl_state_place *p, const uint8_t mark[MARK_BYTES
     return SL_OK;
 }
 
-static sl_rc read_mark(const struct sl_state_place *p, uint8_t ret[MARK_BYTES], struct sl_err *err)
+sl_rc sl_state_read_mark(const struct sl_state_place *p, uint8_t ret[MARK_BYTES],
+                         struct sl_err *err)
 {
     uint64_t bytes = 0;
     struct sl_fd file = { p->os, -1 };
@@ -138,7 +137,7 @@ static sl_rc same_home(const struct sl_state_place *p, struct sl_err *err)
 {
     uint8_t mark[MARK_BYTES];
 
-    SL_TRY(read_mark(p, mark, err));
+    SL_TRY(sl_state_read_mark(p, mark, err));
     if (memcmp(mark, p->mark, sizeof mark) != 0)
         return sl_fail(
             err, SL_E_SYSTEM,
@@ -161,7 +160,7 @@ sl_rc sl_state_save(struct sl_state_place *p, const struct sl_roll_state *state,
     SL_TRY(sl_state_write(state, slips, slip_count, &plain, err));
     memcpy(front, MAGIC, MAGIC_BYTES);
     sl_random(front + MAGIC_BYTES, FRESH_BYTES - OWN_BYTES);
-    tag_roll(&p->key, &state->roll, front + MARK_BYTES - OWN_BYTES);
+    sl_state_roll_tag(&p->key, &state->roll, front + MARK_BYTES - OWN_BYTES);
     SL_TRY(keyed(p, front, &seal, err));
     sl_aead_seal(seal, NONCE, (struct sl_view){ 0 }, sl_secret_expose(plain).at, STATE_PLAIN_BYTES,
                  sealed, sealed + STATE_PLAIN_BYTES);
@@ -174,8 +173,8 @@ sl_rc sl_state_save(struct sl_state_place *p, const struct sl_roll_state *state,
     return SL_OK;
 }
 
-static sl_rc load(struct sl_state_place *p, struct sl_roll_state *state, struct sl_buf *file,
-                  struct sl_waiting_slip *slips, size_t *count, struct sl_err *err)
+sl_rc sl_state_load(struct sl_state_place *p, struct sl_roll_state *state, struct sl_buf *file,
+                    struct sl_waiting_slip *slips, size_t *count, struct sl_err *err)
 {
     SL_AUTO_FREE(aead) *open = NULL;
     SL_AUTO_FREE(secret) *plain = NULL;
@@ -268,8 +267,8 @@ sl_rc sl_state_place_lock(struct sl_state_place *p, bool *ret, struct sl_err *er
     return SL_OK; /* others come and go there all the time: as good as busy */
 }
 
-static sl_rc open_states(struct sl_home *h, const struct sl_vault *v, struct sl_shelf **ret,
-                         struct sl_err *err)
+sl_rc sl_state_open_folder(struct sl_home *h, const struct sl_vault *v, struct sl_shelf **ret,
+                           struct sl_err *err)
 {
     int dir = -1;
 
@@ -290,7 +289,7 @@ sl_rc sl_state_place_new(struct sl_home *h, const struct sl_vault *v, const uint
     *p = (struct sl_state_place){ .os = sl_home_os(h), .lock = { NULL, -1 }, .key = v->state };
     if (card != NULL)
         memcpy(p->card, card, sizeof p->card);
-    SL_TRY(open_states(h, v, &p->shelf, err));
+    SL_TRY(sl_state_open_folder(h, v, &p->shelf, err));
     *ret = SL_TAKE(p);
     return SL_OK;
 }
@@ -344,11 +343,11 @@ sl_rc sl_state_open(struct sl_home *h, const struct sl_vault *v,
                        SL_STATE_SLOTS_MAX, roll);
     *slip_bytes = sl_buf_upto(FILE_ROOM);
     *slip_count = 0;
-    sl_rc rc = load(p, state, slip_bytes, slips, slip_count, err);
+    sl_rc rc = sl_state_load(p, state, slip_bytes, slips, slip_count, err);
     *found = rc == SL_OK ? SL_STATE_GOES_ON : rc == SL_E_MISSING ? SL_STATE_NONE : SL_STATE_DAMAGED;
     if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
         return rc; /* it is there and may be right: not to be written over */
-    SL_TRY(read_mark(p, p->mark, err));
+    SL_TRY(sl_state_read_mark(p, p->mark, err));
     *ret = SL_TAKE(p);
     return SL_OK;
 }
@@ -372,7 +371,7 @@ bool sl_state_stands(const struct sl_state_place *p)
 {
     uint8_t mark[MARK_BYTES];
 
-    return read_mark(p, mark, NULL) == SL_OK && mark[0] != 0 &&
+    return sl_state_read_mark(p, mark, NULL) == SL_OK && mark[0] != 0 &&
            memcmp(mark, p->mark, sizeof mark) == 0;
 }
 
@@ -390,211 +389,4 @@ sl_rc sl_state_drop(struct sl_state_place *p, struct sl_err *err)
     sl_rc rc = sl_shelf_remove(p->shelf, p->retired ? p->retired_file : p->file, err);
 
     return rc == SL_OK || rc == SL_E_MISSING ? sl_state_drop_owed(p, err) : rc;
-}
-
-/* ---- all states of a home ---- */
-
-/* How long the name of a state is before ".state"; 0: it is none. */
-static size_t stem_of(const struct sl_os_entry *entry)
-{
-    const char *dot = strrchr(entry->name, '.');
-
-    return dot != NULL && strcmp(dot, ".state") == 0 ? (size_t)(dot - entry->name) : 0;
-}
-
-struct forgetting {
-    char front[ROLL_HEX];
-    char names[SL_STATE_SLOTS_MAX * 4][ROLL_HEX + NAME_HEX + 8]; /* without ".state" */
-    unsigned count;
-};
-
-static sl_rc note_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
-{
-    struct forgetting *f = who;
-    size_t stem = stem_of(entry);
-
-    (void)err;
-    if (stem == ROLL_HEX - 1 + NAME_HEX && strncmp(entry->name, f->front, ROLL_HEX - 1) == 0 &&
-        f->count < sizeof f->names / sizeof *f->names)
-        (void)snprintf(f->names[f->count++], sizeof f->names[0], "%.*s", (int)stem, entry->name);
-    return SL_OK;
-}
-
-/* One that somebody works on stays. */
-static sl_rc forget_one(struct sl_state_place *p, const char *name, bool dry_run, unsigned *dropped,
-                        struct sl_err *err)
-{
-    bool at_it = false;
-
-    (void)snprintf(p->file, sizeof p->file, "%s.state", name);
-    (void)snprintf(p->lock_file, sizeof p->lock_file, "%s.lock", name);
-    SL_TRY(sl_state_place_lock(p, &at_it, err));
-    if (!at_it)
-        return sl_fail(err, SL_E_RETRY,
-                       _("an offload of this roll is running in another Safelight command"));
-    sl_rc rc = dry_run ? SL_OK : sl_state_drop(p, err);
-    *dropped += rc == SL_OK ? 1 : 0;
-    sl_state_place_leave(p);
-    return rc;
-}
-
-sl_rc sl_state_forget(struct sl_home *h, const struct sl_vault *v, const char *roll, bool dry_run,
-                      unsigned *dropped, struct sl_err *err)
-{
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct forgetting f = { .count = 0 };
-
-    *dropped = 0;
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
-    name_roll(&v->state, roll, f.front);
-    SL_TRY(sl_shelf_list(p->shelf, "", note_state, &f, err));
-    for (unsigned i = 0; i < f.count; i++)
-        SL_TRY(forget_one(p, f.names[i], dry_run, dropped, err));
-    return SL_OK;
-}
-
-struct looking { /* whose states are these? */
-    struct sl_state_place *place;
-    char front[ROLL_HEX];                /* of that name; "": of any */
-    const struct sl_id *one;             /* the roll that is known, or NULL; */
-    const struct sl_known_rolls *known;  /* and others, or NULL */
-    unsigned strangers;                  /* of none of the known rolls */
-    char found[ROLL_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
-};
-
-static bool is_of(const struct looking *l, const struct sl_id *roll, const uint8_t mark[MARK_BYTES])
-{
-    uint8_t tag[OWN_BYTES];
-
-    tag_roll(&l->place->key, roll, tag);
-    return memcmp(tag, mark + MARK_BYTES - OWN_BYTES, sizeof tag) == 0;
-}
-
-static bool is_known(const struct looking *l, const uint8_t mark[MARK_BYTES])
-{
-    bool known = l->one != NULL && is_of(l, l->one, mark);
-
-    for (size_t i = 0; !known && l->known != NULL && i < l->known->count; i++) {
-        const struct sl_id roll = l->known->at(l->known->who, i);
-        known = is_of(l, &roll, mark);
-    }
-    return known;
-}
-
-static sl_rc look_at_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
-{
-    struct looking *l = who;
-    size_t stem = stem_of(entry);
-    uint8_t mark[MARK_BYTES];
-
-    if (stem == 0 || strncmp(entry->name, l->front, strlen(l->front)) != 0)
-        return SL_OK;
-    (void)snprintf(l->place->file, sizeof l->place->file, "%.*s", (int)sizeof l->place->file - 1,
-                   entry->name);
-    SL_TRY(read_mark(l->place, mark, err));
-    if (is_known(l, mark))
-        (void)snprintf(l->found, sizeof l->found, "%.*s", (int)stem, entry->name);
-    else
-        l->strangers += mark[0] != 0 ? 1 : 0; /* else it has just ended */
-    return SL_OK;
-}
-
-static sl_rc look_at_states(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                            struct looking *l, struct sl_state_place **ret, struct sl_err *err)
-{
-    SL_AUTO_FREE(state_place) *p = NULL;
-
-    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
-    assert(p != NULL);
-    if (roll != NULL)
-        name_roll(&v->state, roll, l->front);
-    l->place = p;
-    SL_TRY(sl_shelf_list(p->shelf, "", look_at_state, l, err));
-    *ret = SL_TAKE(p);
-    return SL_OK;
-}
-
-sl_rc sl_state_strangers(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                         const struct sl_id *one, const struct sl_known_rolls *known, unsigned *ret,
-                         struct sl_err *err)
-{
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .one = one, .known = known };
-
-    *ret = 0;
-    SL_TRY(look_at_states(h, v, roll, &l, &p, err));
-    *ret = l.strangers;
-    return SL_OK;
-}
-
-struct same { /* whose card is it? */
-    struct sl_state_place *place;
-    const char *roll;
-    bool by_roll; /* begun by that name, too */
-    char *name;   /* by which else; "" */
-};
-
-/* What does not open is another card's. */
-static sl_rc open_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
-{
-    struct same *same = who;
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_ROOM);
-    struct sl_waiting_slip slips[SL_KEEPERS_MAX];
-    struct sl_roll_state state = { 0 };
-    size_t count = 0;
-
-    (void)err;
-    if (same->by_roll || stem_of(entry) == 0)
-        return SL_OK;
-    (void)snprintf(same->place->file, sizeof same->place->file, "%.*s",
-                   (int)sizeof same->place->file - 1, entry->name);
-    if (load(same->place, &state, &file, slips, &count, NULL) == SL_OK) {
-        same->by_roll = strcmp(state.name, same->roll) == 0;
-        memcpy(same->name, same->by_roll ? "" : state.name, same->by_roll ? 1 : sizeof state.name);
-    }
-    sl_secret_free(state.sessions);
-    return SL_OK;
-}
-
-sl_rc sl_state_other_name(struct sl_home *h, const struct sl_vault *v,
-                          const uint8_t card[SL_SHA256_BYTES], const char *roll,
-                          char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
-{
-    SL_AUTO_FREE(state_place) *p = NULL;
-
-    ret[0] = '\0';
-    SL_TRY(sl_state_place_new(h, v, card, &p, err));
-    assert(p != NULL);
-    struct same same = { .place = p, .roll = roll, .name = ret };
-    return sl_shelf_list(p->shelf, "", open_state, &same, err);
-}
-
-sl_rc sl_state_settle(struct sl_home *h, const struct sl_vault *v, const struct sl_id *roll,
-                      struct sl_err *err)
-{
-    SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .one = roll };
-    unsigned dropped = 0;
-
-    SL_TRY(look_at_states(h, v, NULL, &l, &p, err));
-    return l.found[0] == '\0' ? SL_OK : forget_one(p, l.found, false, &dropped, err);
-}
-
-static sl_rc count_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
-{
-    unsigned *count = who;
-
-    (void)err;
-    *count += stem_of(entry) > 0 ? 1 : 0;
-    return SL_OK;
-}
-
-sl_rc sl_state_count(struct sl_home *h, const struct sl_vault *v, unsigned *ret, struct sl_err *err)
-{
-    SL_AUTO_FREE(shelf) *shelf = NULL;
-
-    *ret = 0;
-    SL_TRY(open_states(h, v, &shelf, err));
-    return sl_shelf_list(shelf, "", count_state, ret, err);
 }
