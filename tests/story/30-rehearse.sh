@@ -13,13 +13,26 @@ heard() { # TEXT: the last rehearsal said so
 rehearse() { # its words into .heard
     "$SAFELIGHT" --progress none rehearse "$@" >.heard 2>&1 </dev/null
 }
+is_short_and_aligned() { # the last rehearsal's story; the folder's path may have any length
+    cat .heard
+    # A machine with unencrypted swap, or with a low limit on locked memory, adds a warning.
+    awk '/^safelight: .*swap/ { warning = 1; next }
+        warning && /^  / && !/^  (init|offload) / { next }
+        { warning = 0; lines++ }
+        length($0) > 79 && $1 != "folder" { bad = 1 }
+        !/^([A-Z]|$)/ && substr($0, 1, 13) !~ /^  [a-z]* +[^ ]$/ { bad = 1 }
+        END { exit bad || lines < 25 || lines > 35 }' .heard
+}
+with_small_files() ( # COMMAND...: no keeper can store a shard
+    ulimit -f 4000 && "$@"
+)
 left_nothing() { # DIR
     is "$(find "$1" -mindepth 1 2>/dev/null | wc -l)" 0
 }
 
 if command -v ffmpeg >/dev/null; then
-    that "rehearse__brings_a_sample_card_back_each_time" rehearse --dir "$work/stage" --clip-mb 8 ||
-        cat .heard
+    that "rehearse__brings_a_sample_card_back_each_time" rehearse -v --dir "$work/stage" \
+        --clip-mb 8 || cat .heard
     cp .heard .first
     for text in 'bit for bit three times' 'safe to format' 'pretend-1' 'act as separate disks' \
         'asked for the kit early, and was refused until' 'but cannot decrypt it' \
@@ -35,11 +48,18 @@ if command -v ffmpeg >/dev/null; then
         that "rehearse__says__$(echo "$text" | tr ' ' _)" heard "$text"
     done
     that "rehearse__of_a_sample_speaks_of_no_card_at_its_end" is "$(tail -n 1 .first)" \
+        "Rehearsal passed: two raids, and not one byte of footage lost."
+    that "rehearse__sums_up_its_details" heard \
         "safelight: rehearsal passed: the footage was restored bit for bit three times, and \
 forcing the director to withdraw the film had no effect"
     that "rehearse__removes_its_folder" test ! -e stage
     mkdir mine
     that "rehearse__works_in_an_empty_folder" rehearse --dir mine --clip-mb 3
+    that "rehearse__tells_a_short_aligned_story" is_short_and_aligned
+    for text in '5 of 5 keepers verified' 'no real card is backed up' 'keepers 1 and 4' \
+        'false answer is caught' 'bit for bit; keeper 2 is caught' '1 of the 2 signatures'; do
+        that "rehearse__story_has__$(echo "$text" | tr ' ' _)" heard "$text"
+    done
     that "rehearse__leaves_the_empty_folder_empty" left_nothing mine
     mkdir tmp
     TMPDIR=$work/tmp rehearse --clip-mb 3
@@ -74,6 +94,17 @@ that "rehearse__changes_no_time_on_the_card" cmp times-before times-after
 tree card >after
 that "rehearse__changes_nothing_on_the_card" cmp before after
 that "rehearse__tidies_up_after_an_own_card" test ! -e own
+
+mkdir tiny
+echo footage >tiny/A001.MXF
+exits 1 "rehearse__fails_if_no_keeper_can_write" with_small_files rehearse --dir failed --card tiny
+that "rehearse__shows_the_steps_before_a_failure" heard "asked for the kit early"
+that "rehearse__shows_the_cause_of_a_failure" heard "File too large"
+exits 1 "rehearse__claims_no_success_after_a_failure" grep -E 'passed|^  verdict' .heard
+rehearse --progress json --dir json --card nowhere
+exits 1 "rehearse__tells_no_story_among_json_lines" grep -Ev '^([{]|do not format)' .heard
+rehearse --quiet --dir quiet --card nowhere
+exits 1 "rehearse__tells_no_story_when_quiet" grep 'The shoot' .heard
 
 mkdir full
 echo precious >full/file

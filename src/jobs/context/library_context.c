@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/callbacks.h"
 #include "context/library_state.h"
 #include "crypto/scrypt_cache.h"
 #include "crypto/secret.h"
@@ -52,6 +53,14 @@ void sl_end(struct sl *sl)
     sl_scrypt_cache_wipe();
     free(sl->talking);
     free(sl);
+}
+
+struct sl_talk sl_callbacks_replace(struct sl *sl, const struct sl_talk *callbacks)
+{
+    struct sl_talk previous = sl->talk;
+
+    sl->talk = *callbacks;
+    return previous;
 }
 
 void sl_keep_passphrase(struct sl *sl)

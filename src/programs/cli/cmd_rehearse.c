@@ -3,17 +3,30 @@
  * safelight rehearse: simulates a production and two raids on this machine, with sample footage.
  * With --disks it tests the user's own disks instead.
  */
+#include <stdio.h>
+
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 #include "cli/rehearse_disks.h"
+#include "cli/wrap.h"
+#include "rehearse/rehearse.h"
 
-#define CLIP_MB_MAX 100000u
+#define CLIP_MB_MAX       100000u
+#define LABEL_COLUMNS     10u
+#define ROW_BYTES         1024u
+#define WRAPPED_ROW_BYTES 8192u
+
+struct story_output {
+    struct sl_cli_out *out;
+    bool started;
+};
 
 const char *sl_cli_rehearse_page(void)
 {
     return _("simulate a production and two raids on this machine\n"
              "\n"
-             "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep]\n"
+             "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep] [-v]\n"
              "       safelight rehearse --disks [FOLDER...] [--dir DIR] [--dry-run]\n"
              "\n"
              "Creates a production with five folders as keepers (any three can restore it), an\n"
@@ -27,12 +40,51 @@ const char *sl_cli_rehearse_page(void)
              "      --dir DIR    work in DIR (default: a folder in $TMPDIR or /var/tmp)\n"
              "      --keep       do not remove the folder at the end\n"
              "      --clip-mb N  size of the one large clip in MB (default: 300)\n"
+             "  -v, --verbose    show every step and measurement, as after a failure\n"
              "\n"
              "With --disks it tests your own disks and card reader instead. It only reads a\n"
              "camera card. It saves a report without names in the current folder, or in DIR.\n"
              "\n"
              "      --disks      test each FOLDER's disk (default: ask which disks)\n"
              "      --dry-run    with --disks: show what would be tested; write nothing\n");
+}
+
+static void print_heading(void *ctx, const char *text)
+{
+    struct story_output *story = ctx;
+    bool bold = story->out->bold;
+
+    sl_cli_tell(story->out, "%s%s%s%s\n", story->started ? "\n" : "", bold ? "\033[1m" : "", text,
+                bold ? "\033[0m" : "");
+    story->started = true;
+}
+
+/* On a narrow terminal, the text wraps within its own column. */
+static void print_row(void *ctx, const char *label, const char *text)
+{
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(WRAPPED_ROW_BYTES);
+    const struct story_output *story = ctx;
+    struct sl_cli_out *out = story->out;
+    const struct sl_cli_wrap wrap = { out->terminal ? out->columns : 0,
+                                      label[0] != '\0' ? LABEL_COLUMNS : 0 };
+    char row[ROW_BYTES];
+
+    (void)snprintf(row, sizeof row, "  %-*s %s\n", (int)LABEL_COLUMNS - 1, label, text);
+    sl_paths_for_user(row);
+    (void)sl_cli_wrap(row, &wrap, &lines, NULL);
+    sl_cli_bar_off(out);
+    sl_cli_to_stderr(out, (const char *)lines.at, lines.len);
+}
+
+/* The story is for people. A script that reads JSON lines receives every message instead. */
+static sl_rc run_rehearsal(struct sl_cli *c, const struct sl_rehearse *job, struct sl_err *err)
+{
+    struct story_output story = { .out = &c->out };
+    const struct sl_story_printer printer = { &story, print_heading, print_row, c->out.verbose };
+
+    if (c->out.quiet || c->out.progress == SL_CLI_PROGRESS_JSON)
+        return sl_rehearse_all(c->sl, job, err);
+    return sl_rehearse_with_story(c->sl, job, &printer, err);
 }
 
 sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
@@ -62,5 +114,5 @@ sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
         sl_verdict_line_add(&card, job.card, false);
         sl_cli_order(&c->out, &card);
     }
-    return sl_rehearse_all(c->sl, &job, err);
+    return run_rehearsal(c, &job, err);
 }

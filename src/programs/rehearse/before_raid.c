@@ -16,6 +16,7 @@
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 #include "rehearse/sample.h"
+#include "rehearse/story.h"
 
 #define SOUND_BYTES 65536u /* of the one file of the other card */
 
@@ -112,6 +113,7 @@ sl_rc sl_act_card(struct sl_rehearsal *r, struct sl_err *err)
               "later"),
             (unsigned long long)r->card.files, (unsigned long long)r->card.folders,
             sl_bytes_words(r->card.bytes, words));
+    sl_story_print_card(r);
     return SL_OK;
 }
 
@@ -129,11 +131,13 @@ static sl_rc judge_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
     const struct sl_verdict *v = &r->verdict;
 
     if (rc == SL_E_UNSAFE && !r->place.can_prove) {
+        r->log.expects_warnings = true; /* The story has a row for this verdict. */
         sl_tell(r->sl, SL_SAY_WARNING,
                 _("for a real card, the verdict would be: do not format. Safelight cannot verify "
                   "that data in '%s' is on a disk and not only in memory:"),
                 sl_show(r->place.path).text);
         tell_reasons(r, SL_SAY_WARNING);
+        r->log.expects_warnings = false;
         rc = SL_OK;
     }
     if (rc == SL_E_UNSAFE) {
@@ -190,6 +194,7 @@ sl_rc sl_act_offload(struct sl_rehearsal *r, struct sl_err *err)
             _("verdict of the simulated offload: %s\n"
               "  a rehearsal is not a backup: this verdict does not apply to any real card"),
             r->verdict.sentence);
+    sl_story_print_offload(r);
     return offload_sound(r, err);
 }
 

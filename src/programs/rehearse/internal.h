@@ -4,7 +4,7 @@
  * folder, before_raid.c the card, and setup.c the people and the production. before_raid.c
  * offloads. raid_rounds.c restores three times, once with nothing lost and once after each of two
  * raids, while unlock.c asks the trustees. results.c reports the results, and release.c releases
- * the film.
+ * the film. story.c summarises each step for the user.
  */
 #pragma once
 
@@ -12,7 +12,9 @@
 
 #include "base/limits.h"
 #include "context/context.h"
+#include "rehearse/message_log.h"
 #include "rehearse/raid_tools.h"
+#include "rehearse/rehearse.h"
 #include "rehearse/snapshot.h"
 
 #define SL_PRETEND_KEEPERS 5u
@@ -79,6 +81,8 @@ struct sl_rehearsal {
     struct sl *quiet;
     const struct sl_os *os;
     const struct sl_rehearse *job;
+    const struct sl_story_printer *printer; /* NULL: no story */
+    struct sl_message_log log;
     struct sl_place place;
     struct sl_home_at at[SL_WHO_COUNT]; /* each person's home */
     struct sl_in homes[SL_WHO_COUNT];
@@ -140,6 +144,8 @@ sl_rc sl_act_raids(struct sl_rehearsal *r, struct sl_err *err);
 /* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with
  * the differences. */
 sl_rc sl_act_table(const struct sl_rehearsal *r, struct sl_err *err);
+/* Whether the restore reported the keeper whose data this raid altered. */
+bool sl_tampering_was_detected(const struct sl_raid *raid);
 /* Format a size such as "412.3 MB", in decimal units, as on camera cards. */
 const char *sl_bytes_words(uint64_t bytes, char ret[32]);
 

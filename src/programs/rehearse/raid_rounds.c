@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
+#include "rehearse/story.h"
 
 static void keeper_folder(unsigned number, char ret[64])
 {
@@ -120,6 +121,7 @@ static sl_rc come_back(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_e
 
     SL_TRY(sl_open_it(r, raid, err));
     tell_opening(r, raid);
+    sl_story_print_unlock(r, raid);
     if (raid->wiped[0] == 0) {
         SL_TRY(sl_stays_shut(r, err));
         sl_tell(r->sl, SL_SAY_INFO,
@@ -130,11 +132,15 @@ static sl_rc come_back(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_e
     const struct sl_restore job = { .at = r->at[SL_WHO_EDITOR],
                                     .what = SL_THE_LOCKER "/" SL_THE_ROLL,
                                     .dest = back.path };
+    /* The restore warns of each raided keeper. results.c checks that it names the right ones. */
+    r->log.expects_warnings = raid->wiped[0] != 0;
     sl_rc rc = sl_restore_tree(r->sl, &job, &raid->restored, err);
+    r->log.expects_warnings = false;
     SL_TRY(sl_note(err, rc, _("restoring the footage")));
     sl_act_begin(r, "compare", r->card.bytes, r->card.files);
     SL_TRY(sl_facts_compare(&facts, back.path, &raid->facts, err));
     raid->done = true;
+    sl_story_print_restore(r, raid);
     return SL_OK;
 }
 
@@ -171,6 +177,7 @@ sl_rc sl_act_raids(struct sl_rehearsal *r, struct sl_err *err)
         if (i + 1 < SL_ROUNDS)
             SL_TRY(lay_aside(r, err));
         SL_TRY(strike(r, &r->rounds[i], err));
+        sl_story_print_losses(r, &r->rounds[i]);
         SL_TRY(come_back(r, &r->rounds[i], err));
     }
     return SL_OK;

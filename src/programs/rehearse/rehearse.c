@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight rehearse`: simulates the whole workflow, from offloading a card through two raids to a
- * bit-for-bit restore. The module's only entry point is sl_rehearse_all() in safelight.h, and it
- * acts on the production only through that header, as a user would.
+ * bit-for-bit restore. It acts on the production only through safelight.h, as a user would.
  */
+#include "rehearse/rehearse.h"
+
 #include <stdlib.h>
 
 #include "base/message.h"
 #include "rehearse/internal.h"
+#include "rehearse/story.h"
 
 /* People's programs talk of every six words and every keeper that is away: detail here. */
 static void overhear(void *who, enum sl_level level, const char *text)
@@ -61,7 +63,20 @@ static sl_rc clear_stage(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
                    sl_show(r->place.path).text);
 }
 
-sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_err *err)
+static sl_rc run_and_clean_up(struct sl_rehearsal *r, struct sl_err *err)
+{
+    if (r->printer != NULL && !r->printer->verbose)
+        sl_message_log_start(&r->log, r->sl);
+    sl_story_print_title(r);
+    sl_rc rc = play(r, err);
+    sl_message_log_stop(&r->log, rc != SL_OK && rc != SL_E_CANCELLED);
+    SL_TRY(clear_stage(r, rc, err));
+    sl_story_print_success(r);
+    return SL_OK;
+}
+
+sl_rc sl_rehearse_with_story(struct sl *sl, const struct sl_rehearse *job,
+                             const struct sl_story_printer *printer, struct sl_err *err)
 {
     struct sl_rehearsal *r = calloc(1, sizeof *r);
 
@@ -70,6 +85,7 @@ sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_er
     r->sl = sl;
     r->os = sl_os_of(sl);
     r->job = job;
+    r->printer = printer;
     r->place.fd = -1;
     const struct sl_talk talk = { .who = sl, .say = overhear };
     sl_rc rc = sl_start(&talk, &r->quiet, err);
@@ -77,7 +93,7 @@ sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_er
         rc = sl_place_make(r, err);
     if (rc == SL_OK) {
         sl_who_at(r);
-        rc = clear_stage(r, play(r, err), err);
+        rc = run_and_clean_up(r, err);
     } else if (r->place.made && r->place.fd >= 0)
         (void)sl_place_remove(r, NULL);
     if (r->place.fd >= 0)
@@ -85,4 +101,9 @@ sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_er
     sl_end(r->quiet);
     free(r);
     return rc;
+}
+
+sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_err *err)
+{
+    return sl_rehearse_with_story(sl, job, NULL, err);
 }

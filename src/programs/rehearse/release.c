@@ -14,6 +14,7 @@
 #include "card/card.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
+#include "rehearse/story.h"
 
 #define FILM_BYTES (UINT64_C(64) << 20) /* read several times over: a larger clip takes too long */
 #define IN_VOICE   SL_IN_FESTIVAL "/VOICE.txt"
@@ -33,6 +34,7 @@ sl_rc sl_act_voice(struct sl_rehearsal *r, struct sl_err *err)
               "  the festival will trust a statement from the film-makers only if %u of these keys "
               "have signed it"),
             got.keys, got.need);
+    sl_story_print_signers(r, got.keys);
     return SL_OK;
 }
 
@@ -183,6 +185,7 @@ sl_rc sl_act_release(struct sl_rehearsal *r, struct sl_err *err)
               "%s signs too, and it is released\n"
               "  the festival checks it with the signers file that it received earlier: %s"),
             sl_who_alias(SL_WHO_ANA), sl_who_alias(SL_WHO_CY), got.sentence);
+    sl_story_print_release(r, &got);
     SL_TRY(force_director(r, night.path, err));
     SL_TRY(festival_checks(r, night.path, &got, err));
     if (!got.asked_back || got.withdrawn || got.counted != 1)
@@ -199,5 +202,6 @@ sl_rc sl_act_release(struct sl_rehearsal *r, struct sl_err *err)
         _("the festival answers: \"Thank you for your letter. The film was released by %u of %u "
           "people together. No single person can withdraw it, not even you. We will show it.\""),
         got.signers, SL_TRUSTEES);
+    sl_story_print_withdrawal(r, &got);
     return SL_OK;
 }

@@ -65,6 +65,11 @@ static bool named_rightly(const struct sl_raid *raid, unsigned keeper)
     return !lied && !lacks;
 }
 
+bool sl_tampering_was_detected(const struct sl_raid *raid)
+{
+    return named_rightly(raid, raid->liar);
+}
+
 #define TABLE_BYTES 900u /* of one message */
 
 struct table { /* lines, told together */

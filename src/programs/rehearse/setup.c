@@ -12,6 +12,7 @@
 #include "base/own.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
+#include "rehearse/story.h"
 
 #define SPEC_BYTES (SL_PATH_MAX + 64u)
 
@@ -250,5 +251,6 @@ sl_rc sl_act_production(struct sl_rehearsal *r, struct sl_err *err)
               "  the administrator asked for the kit early, and was refused until enough trustees "
               "had accepted"),
             SL_PRETEND_QUORUM);
+    sl_story_print_setup(r);
     return SL_OK;
 }
