@@ -73,6 +73,35 @@ static void wrap__changes_nothing_where_there_is_no_terminal(void)
     CHECK(out.len == strlen(text) && memcmp(out.at, text, out.len) == 0);
 }
 
+static bool codes_become(const char *text, const char *want)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(4096);
+
+    CHECK_EQ(sl_cli_wrap_codes(text, &TO, &out, NULL), SL_OK);
+    return out.len == strlen(want) && memcmp(out.at, want, out.len) == 0;
+}
+
+static void wrap__moves_a_code_that_does_not_fit_to_the_next_line(void)
+{
+    CHECK(codes_become(" code: act add age aim air all\n", " code: act add age aim air all\n"));
+    CHECK(
+        codes_become(" code:  act add age aim air all\n", " code:\n   act add age aim air all\n"));
+    CHECK(codes_become("in numbers: 1 22 333 2048 5 666", "in numbers:\n  1 22 333 2048 5 666"));
+    CHECK(codes_become("is it 0123 4567 89ab cdef 0123 4567 89ab cdef?",
+                       "is it\n  0123 4567 89ab cdef 0123\n  4567 89ab cdef?"));
+    CHECK(becomes("کد تأیید: abstract accident acoustic announce artefact attitude،",
+                  "کد تأیید:\n  abstract accident acoustic\n  announce artefact attitude،"));
+}
+
+static void wrap__takes_no_name_command_or_table_for_a_code(void)
+{
+    static const char text[] = "the folder '/media/day 2027 01 31 12 00 00'\n"
+                               "type: safelight restore 1 22 333 2048 5 666\n"
+                               "  A001   12   13   14   15   16   17  \n";
+
+    CHECK(codes_become(text, text));
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -81,6 +110,8 @@ int main(void)
         CASE(wrap__keeps_commands_whole),
         CASE(wrap__leaves_lines_from_right_to_left_alone),
         CASE(wrap__changes_nothing_where_there_is_no_terminal),
+        CASE(wrap__moves_a_code_that_does_not_fit_to_the_next_line),
+        CASE(wrap__takes_no_name_command_or_table_for_a_code),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

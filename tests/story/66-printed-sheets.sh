@@ -36,7 +36,8 @@ mv cards/ana.invite ana && mv keepers away
 that "accept__has_reached_nobody_yet" ends 6 "trustee accept ana.invite"
 that "  after_it_showed_six_words" hears "verification code (invitation):"
 that "  and_says_so" hears "has not been delivered yet"
-words=$(sed -n 's/^ *verification code (inviter): *//p' .heard | head -n 1)
+words=$(tr -s ' \n' '  ' <.heard | grep -oE 'verification code \(inviter\):( [a-z]+){6}' |
+    sed -n '1s/.*: //p')
 mv away keepers
 that "send__brings_it" types "send"
 that "  to_the_maker" says "ana              has accepted" as maker status

@@ -72,6 +72,7 @@ foreach story, suites : {
   '88-access': ['long'],
   '88-recovery-phrase': ['main'],
   '89-compared-first': ['long'],
+  '89-codes-in-narrow-terminals': ['main'],
   '99-said-and-heard': ['long'],
   '65-every-role-and-keeper': ['long'],
   '66-printed-sheets': ['main'],

@@ -51,6 +51,14 @@ void sl_cli_measure(struct sl_cli_out *o)
     o->rows = size.ws_row > 0 ? size.ws_row : o->rows;
 }
 
+unsigned sl_cli_terminal_width(const struct sl_cli_out *o, int fd)
+{
+    const bool is_terminal = fd == 1 ? o->seen : o->terminal;
+    struct winsize size = { 0 };
+
+    return is_terminal && ioctl(fd, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+}
+
 void sl_cli_out_clear(struct sl_cli_out *o)
 {
     sl_buf_clear(&o->waiting);
@@ -97,6 +105,7 @@ static void print(struct sl_cli_out *o, bool sentences, const char *fmt, va_list
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(WAITING_MAX);
     const struct sl_cli_wrap to = { o->columns, SL_CLI_FURTHER };
+    const struct sl_cli_wrap codes = { sl_cli_terminal_width(o, o->taken ? 2 : 1), SL_CLI_FURTHER };
     bool on_screen = o->taken ? o->terminal : o->screen;
     char *text = NULL;
 
@@ -109,7 +118,11 @@ static void print(struct sl_cli_out *o, bool sentences, const char *fmt, va_list
         return;
     }
     struct sl_view all = { (const uint8_t *)text, (size_t)len };
-    if (sentences && on_screen && sl_cli_wrap(text, &to, &lines, NULL) == SL_OK)
+    const bool wrapped = sentences && on_screen
+                             ? sl_cli_wrap(text, &to, &lines, NULL) == SL_OK
+                             : codes.columns > 0 && strlen(text) == all.len &&
+                                   sl_cli_wrap_codes(text, &codes, &lines, NULL) == SL_OK;
+    if (wrapped)
         all = sl_buf_view(&lines);
     if (o->taken)
         sl_cli_to_stderr(o, (const char *)all.at, all.len);

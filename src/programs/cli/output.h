@@ -59,10 +59,14 @@ void sl_cli_out_init(struct sl_cli_out *o, const struct sl_os *os, bool colour);
 void sl_cli_out_clear(struct sl_cli_out *o);
 /* Reads the terminal's size again. */
 void sl_cli_measure(struct sl_cli_out *o);
+/* Returns the width of the terminal behind `fd` (1 or 2), or 0 if there is no terminal or it does
+ * not report a width. */
+unsigned sl_cli_terminal_width(const struct sl_cli_out *o, int fd);
 
 /* ---- results ---- */
 
-/* Prints text for people; prints nothing with --json. Names in it must already be escaped. */
+/* Prints text for people; prints nothing with --json. Names in it must already be escaped. At a
+ * terminal, the text passes through sl_cli_wrap_codes(). */
 void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 /* Like sl_cli_print(), for sentences and not for table rows: at a terminal, sl_cli_wrap() wraps
  * them. */

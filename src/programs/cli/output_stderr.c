@@ -27,6 +27,8 @@ void sl_cli_to_stderr(struct sl_cli_out *o, const char *text, size_t len)
 
 void sl_cli_tell(struct sl_cli_out *o, const char *fmt, ...)
 {
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(LINE_MAX_BYTES);
+    const struct sl_cli_wrap to = { sl_cli_terminal_width(o, 2), SL_CLI_FURTHER };
     char *text = NULL;
     va_list ap;
 
@@ -36,7 +38,10 @@ void sl_cli_tell(struct sl_cli_out *o, const char *fmt, ...)
     va_end(ap);
     if (len < 0)
         return;
-    sl_cli_to_stderr(o, text, (size_t)len);
+    if (to.columns > 0 && sl_cli_wrap_codes(text, &to, &lines, NULL) == SL_OK)
+        sl_cli_to_stderr(o, (const char *)lines.at, lines.len);
+    else
+        sl_cli_to_stderr(o, text, (size_t)len);
     free(text);
 }
 

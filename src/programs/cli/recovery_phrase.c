@@ -11,18 +11,30 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define COLUMNS 4u
-#define TABLE   1024u
+#define COLUMNS    4u
+#define TABLE      1024u
+#define CELL_WIDTH 19u /* one word with its position and its number */
+
+/* A narrow terminal gets fewer words in each row, so that its edge cuts none of them. */
+static unsigned words_per_row(const struct sl_cli_out *out)
+{
+    const unsigned width = sl_cli_terminal_width(out, 1);
+
+    if (width == 0 || width >= COLUMNS * CELL_WIDTH)
+        return COLUMNS;
+    return width < CELL_WIDTH ? 1 : width / CELL_WIDTH;
+}
 
 /* Past what is kept for later and never wiped: straight to standard output. */
 static sl_rc print_table(struct sl_cli *c, const struct sl_key_words *w, struct sl_err *err)
 {
+    const unsigned per_row = words_per_row(&c->out);
     char table[TABLE];
     size_t used = 0;
 
     for (unsigned i = 0; i < SL_KEY_WORDS; i++)
         used += (size_t)snprintf(table + used, sizeof table - used, "%4u. %-8s %4u%s", i + 1,
-                                 w->word[i], w->number[i], i % COLUMNS == COLUMNS - 1 ? "\n" : "");
+                                 w->word[i], w->number[i], i % per_row == per_row - 1 ? "\n" : "");
     sl_rc rc = sl_cli_flush(&c->out, err);
     if (rc == SL_OK && sl_os_write_all(c->out.os, 1, table, used) != 0)
         rc = sl_fail_errno(err, _("cannot write to standard output"));

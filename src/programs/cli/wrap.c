@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Wraps lines between words for a terminal, without splitting quoted names, commands or
- * right-to-left text.
+ * right-to-left text. Also keeps the words of verification codes and fingerprints whole.
  */
 #include "cli/wrap.h"
 
+#include <safelight.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "cli/terminal_line.h"
+
+#define CODE_WORDS       6u /* a fingerprint has more */
+#define GROUP_DIGITS_MAX 4u
 
 static struct sl_view behind(struct sl_view text, size_t bytes)
 {
@@ -100,11 +104,74 @@ static sl_rc put_blanks(size_t count, struct sl_buf *out, struct sl_err *err)
     return SL_OK;
 }
 
+static size_t display_width(struct sl_view text)
+{
+    char shown[SL_CLI_LINE_MAX];
+
+    (void)snprintf(shown, sizeof shown, "%.*s", (int)text.len, (const char *)text.at);
+    return sl_cli_columns(shown);
+}
+
+/* Returns the length in bytes of the verification code (words or numbers) or the fingerprint at the
+ * start of `text`, or 0. Codes are recognised by their form, because many of them arrive inside a
+ * translated message. A false match only adds a break to a line that is too long anyway. */
+static size_t code_length(struct sl_view text)
+{
+    char start[SL_WORDS_TEXT], numbers[SL_WORDS_TEXT];
+    size_t len = 0, count = 0;
+
+    (void)snprintf(start, sizeof start, "%.*s", (int)text.len, (const char *)text.at);
+    start[strspn(start, " 0123456789abcdefghijklmnopqrstuvwxyz")] = '\0';
+    sl_words_numbers(start, numbers);
+    const bool in_words = numbers[0] != '\0';
+    for (size_t at = 0, end = strlen(start); at < end; at = len + 1, count++) {
+        const size_t word = strcspn(start + at, " ");
+        const bool is_group =
+            word > 0 && word <= GROUP_DIGITS_MAX && strspn(start + at, "0123456789abcdef") == word;
+        if (in_words ? count == CODE_WORDS : !is_group)
+            break;
+        len = at + word;
+    }
+    return count >= CODE_WORDS ? len : 0;
+}
+
+/* Appends one line without its newline, and breaks it only before a code or between its words. */
+static sl_rc put_line_wrapping_codes(struct sl_view line, const struct sl_cli_wrap *to,
+                                     struct sl_buf *out, struct sl_err *err)
+{
+    size_t indent = 0, code_end = 0;
+
+    if (display_width(line) <= to->columns)
+        return sl_buf_put(out, line, err);
+    while (indent < line.len && line.at[indent] == ' ')
+        indent++;
+    for (size_t at = 0, used = 0; at < line.len;) {
+        size_t spaces = 0;
+        for (; at < line.len && line.at[at] == ' '; at++)
+            spaces++;
+        const struct sl_view word = { line.at + at, together(behind(line, at)) };
+        size_t must_fit = display_width(word);
+        if (at >= code_end) {
+            must_fit = code_length(behind(line, at));
+            code_end = at + must_fit;
+        }
+        if (must_fit > 0 && used > 0 && used + spaces + must_fit > to->columns) {
+            SL_TRY(sl_buf_put(out, sl_view_of("\n"), err));
+            spaces = indent + to->further;
+            used = 0;
+        }
+        SL_TRY(put_blanks(spaces, out, err));
+        SL_TRY(sl_buf_put(out, word, err));
+        used += spaces + display_width(word);
+        at += word.len;
+    }
+    return SL_OK;
+}
+
 /* One line of the text, without its end. */
 static sl_rc put_line(struct sl_view line, const struct sl_cli_wrap *to, struct sl_buf *out,
                       struct sl_err *err)
 {
-    char shown[SL_CLI_LINE_MAX];
     size_t indent = 0, used;
 
     while (indent < line.len && line.at[indent] == ' ')
@@ -113,8 +180,7 @@ static sl_rc put_line(struct sl_view line, const struct sl_cli_wrap *to, struct 
     used = indent;
     for (size_t at = indent, len = 0; at < line.len; at += len + 1) {
         len = together(behind(line, at));
-        (void)snprintf(shown, sizeof shown, "%.*s", (int)len, (const char *)line.at + at);
-        unsigned wide = sl_cli_columns(shown);
+        size_t wide = display_width((struct sl_view){ line.at + at, len });
         if (at > indent && used + 1 + wide >= to->columns) {
             used = indent + to->further;
             SL_TRY(sl_buf_put(out, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
@@ -129,19 +195,33 @@ static sl_rc put_line(struct sl_view line, const struct sl_cli_wrap *to, struct 
     return SL_OK;
 }
 
-sl_rc sl_cli_wrap(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
-                  struct sl_err *err)
+static sl_rc wrap_lines(const char *text, bool codes_only, const struct sl_cli_wrap *to,
+                        struct sl_buf *out, struct sl_err *err)
 {
     struct sl_view rest = sl_view_of(text);
 
     while (rest.len > 0) {
         bool ends = memchr(rest.at, '\n', rest.len) != NULL;
         struct sl_view line = sl_view_until(&rest, '\n');
-        if (to->columns == 0 || is_from_right(line))
+        if (to->columns == 0)
             SL_TRY(sl_buf_put(out, line, err));
+        else if (codes_only || is_from_right(line))
+            SL_TRY(put_line_wrapping_codes(line, to, out, err));
         else
             SL_TRY(put_line(line, to, out, err));
         SL_TRY(sl_buf_put(out, (struct sl_view){ (const uint8_t *)"\n", ends ? 1 : 0 }, err));
     }
     return SL_OK;
+}
+
+sl_rc sl_cli_wrap(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
+                  struct sl_err *err)
+{
+    return wrap_lines(text, false, to, out, err);
+}
+
+sl_rc sl_cli_wrap_codes(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
+                        struct sl_err *err)
+{
+    return wrap_lines(text, true, to, out, err);
 }
