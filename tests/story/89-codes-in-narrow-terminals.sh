@@ -19,8 +19,8 @@ matches() { tr -s ' \n' '  ' | grep -oE "$1"; }
 stays_whole() {
     pattern=$1
     shift
-    python3 "$SL_SOURCE/tests/story/terminal.py" answers $width no -- "$SAFELIGHT" "$@" >written
-    fold -w $width written | tee screen
+    python3 "$SL_SOURCE/tests/story/terminal.py" answers "$width" no -- "$SAFELIGHT" "$@" >written
+    fold -w "$width" written | tee screen
     matches "$pattern" <written >wanted && matches "$pattern" <screen | diff wanted -
 }
 
