@@ -102,9 +102,6 @@ that "words__a_verb_that_is_nearly_one_is_asked_about" sh -c '
     done <<END
 aprove approve
 sael seal
-unlok unlock
-checkin check-in
-recrod record
 refuze refuse
 ofload offload
 passphrse passphrase
@@ -236,35 +233,6 @@ for first in encrypt seal; do
         that "names__${second}_undoes_$first" round_trip $first $second
     done
 done
-
-same_help() { # FIRST SECOND: both names lead to one help page and one man page; FIRST is listed
-    "$SAFELIGHT" help "$1" | sed "1s/^safelight $1:/safelight $2:/" >page &&
-        grep "^usage: safelight $1" page && grep "safelight $2. is another name" page &&
-        "$SAFELIGHT" help "$2" | cmp - page && "$SAFELIGHT" "$2" --help | cmp - page &&
-        is "$(cat "$pages/safelight-$2.1")" ".so man1/safelight-$1.1" &&
-        is "$(grep -x -e "$1" -e "$2" groups)" "$1"
-}
-for names in unlock:open motion:order sign:say signers:voice check-in:alive testimony:record; do
-    that "names__${names#*:}_has_the_help_of_${names%:*}" same_help "${names%:*}" "${names#*:}"
-done
-
-same_json() { # FIRST SECOND ARGUMENT...: both succeed, and only "verb" differs
-    first=$1 second=$2
-    shift 2
-    json_of first.json --home film "$first" "$@" && json_of j --home film "$second" "$@" &&
-        grep "\"verb\":\"$first\".*\"exit\":0" first.json &&
-        sed "s/\"verb\":\"$first\"/\"verb\":\"$second\"/" first.json | cmp - j
-}
-mkdir disk-a disk-b
-echo "A text." >text.txt
-that "names__have_a_production" "$SAFELIGHT" --home film init film --no-passphrase --need 1 \
-    --keeper "a=$PWD/disk-a,device=a" --keeper "b=$PWD/disk-b,device=b" --locker notes
-that "names__open_is_unlock" same_json unlock open notes
-that "names__order_is_motion" same_json motion order
-that "names__say_is_sign" same_json sign say text.txt --mine --dry-run
-that "names__voice_is_signers" same_json signers voice --mine --out signers --dry-run
-that "names__alive_is_check-in" same_json check-in alive
-that "names__record_is_testimony" same_json testimony record list
 
 kit_mentions() { # COUNT COMMAND...: without a key folder, so many lines recommend --kit
     count=$1

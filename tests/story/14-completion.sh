@@ -41,8 +41,4 @@ that "completion__of_repair" offers --budget repair --b
 that "completion__of_a_verb_of_two_words" offers hand-over hand
 that "completion__of_its_options" offers --to hand-over --t
 that "completion__of_what_mhl_does" offers verify mhl ver
-that "completion__of_a_first_name" offers check-in check-
-that "completion__of_subcommands_after_a_first_name" offers settle motion se
-that "completion__of_subcommands_after_a_second_name" offers settle order se
-that "completion__of_options_after_a_second_name" offers --reason open --rea
 the_end
