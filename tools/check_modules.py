@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Every #include under src/ is allowed by tools/modules.txt, and ARCHITECTURE.md lists the same
-modules in the same order. The table of systems has no stale row, and meson names just the files that it
-gives to Linux. Outside tests/, the linker's --wrap replaces none of our own functions.
+modules in the same order. The table of systems has no stale row, and meson has just the files
+that it gives to Linux. Outside tests/, the linker's --wrap replaces none of our own functions.
 
 usage: check_modules.py [SOURCE-FOLDER]
 """
